@@ -61,7 +61,7 @@ final class ConvertJar {
                 element instanceof ClassFileVersion
                         ? ClassFileVersion.of(ClassFile.JAVA_25_VERSION, 0)
                         : element);
-        // Only a method that is written anew gets stack maps.
+        // Only a method that is rewritten gets stack maps.
         return format.transformClass(
                 model,
                 newVersion.andThen(

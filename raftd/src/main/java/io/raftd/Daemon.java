@@ -69,8 +69,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives a {@link NodeAssembly} its threads, sockets and TLS, and closes them when {@link Shutdown}
- * says so.
+ * Runs a node in a real process. A {@link NodeAssembly} has the parts that the daemon shares with
+ * the simulator, and this class adds the threads, sockets and TLS. It closes them when a graceful
+ * {@link Shutdown} has come that far.
  *
  * <p>The event loop runs the sockets, the Raft core and the state machine. This class is created
  * and used on it, unless a method says otherwise.
@@ -164,7 +165,10 @@ final class Daemon {
         listener = new Listener(dialer, links, nodeLoop, admission(), claim);
     }
 
-    /** {@code unrecorded} gets a failure of the journal's own thread. */
+    /**
+     * Creates the node's worker threads. If the journal's thread fails, it cannot record that in
+     * the journal, so its failure goes straight to {@code unrecorded}.
+     */
     private NodeResources resources(
             StoredData stored, Instruments instruments, Consumer<Throwable> unrecorded) {
         NodeTls tls = access.tls();
@@ -194,7 +198,10 @@ final class Daemon {
         return assembly.services().authorizer().rightsRevision();
     }
 
-    /** Implements {@link ReadProbe}. Any thread may call this. */
+    /**
+     * Tries a linearizable read for the {@link ReadProbe}, and returns its result. Any thread may
+     * call this.
+     */
     CompletableFuture<ErrorCode> tryRead(Duration timeout) {
         Request read = Request.newBuilder()
                 .setBarrier(Barrier.getDefaultInstance())
@@ -202,7 +209,7 @@ final class Daemon {
                 .build();
         CompletableFuture<ErrorCode> result = new CompletableFuture<>();
         LocalRequests.Receiver receiver =
-                (response, body) -> result.complete(ErrorCode.of(response.getCode()));
+                (response, _) -> result.complete(ErrorCode.of(response.getCode()));
         LocalRequests local = clients.local();
         loop.execute(() -> local.barrier(Caller.NODE, local.self(), read, false, receiver));
         return result;
@@ -254,10 +261,13 @@ final class Daemon {
                 .journal()
                 .written()
                 .orTimeout(JOURNAL_FLUSH_MS, TimeUnit.MILLISECONDS)
-                .whenComplete((done, late) -> action.run());
+                .whenComplete((_, _) -> action.run());
     }
 
-    /** Starts the {@link CopyCheck}. The future completes when the node may {@link #open}. */
+    /**
+     * Checks whether this node is a copy of one that runs elsewhere ({@link CopyCheck}). The future
+     * completes when the node may {@link #open}.
+     */
     CompletableFuture<Void> lookForOriginal() {
         CompletableFuture<Void> looked = new CompletableFuture<>();
         return CompletableFuture.runAsync(
@@ -267,7 +277,7 @@ final class Daemon {
                                 listener::dismissAll,
                                 () -> looked.complete(null)),
                         loop)
-                .thenCompose(begun -> looked);
+                .thenCompose(_ -> looked);
     }
 
     /** Binds the port, then connects to the peers and starts the node. */
@@ -284,7 +294,10 @@ final class Daemon {
         });
     }
 
-    /** Completes once {@link Node#isFoundingAlone} is false. Any thread may call this. */
+    /**
+     * Completes once the node is no longer about to form a cluster of its own. Any thread may call
+     * this.
+     */
     CompletableFuture<Void> founded() {
         return founded;
     }
@@ -308,14 +321,14 @@ final class Daemon {
         return node.status();
     }
 
-    /** See {@link NodeAssembly#sample}. */
+    /** Returns the node's current figures for the metrics. */
     NodeSample sample(DurationBuckets fsyncs) {
         return assembly.sample(fsyncs, listener.refusal() != null);
     }
 
     private void afterTurn() {
         if (repairing && !node.isRepairing() && !storage.isLost()) {
-            // The mark may have been lost with the files that the node has just rewritten.
+            // The file that says that this node uses TLS may have been among the lost files.
             disk.execute(() -> TlsMarker.update(config, files));
         }
         repairing = node.isRepairing();
@@ -339,23 +352,29 @@ final class Daemon {
         return stopped;
     }
 
-    /** See {@link NodeAssembly#checkFiles}. Any thread may call this. */
+    /**
+     * Checks the node's files before a stop, and completes once they are intact or beyond repair.
+     * Any thread may call this.
+     */
     CompletableFuture<Void> checkFiles() {
         return CompletableFuture.supplyAsync(assembly::checkFiles, loop)
                 .thenCompose(check -> check);
     }
 
-    /** Returns what the last turn knew of lost files. Any thread may call this. */
+    /**
+     * Returns the files that the next start would lack, as of the last turn. Any thread may call
+     * this.
+     */
     LostFiles lostFiles() {
         return lostFiles;
     }
 
-    /** See {@link DataDirectory#snapshotWrittenBytes}. Any thread may call this. */
+    /** Returns how many bytes of snapshots the node has written. Any thread may call this. */
     long snapshotBytes() {
         return storage.snapshotWrittenBytes();
     }
 
-    /** See {@link Node#isRepairing}. Any thread may call this. */
+    /** Returns whether the node is rewriting lost files. Any thread may call this. */
     boolean isRepairing() {
         return repairing;
     }
@@ -427,7 +446,10 @@ final class Daemon {
                     ports.events());
         }
 
-        /** Lets snapshots yield to the log, unless the disk needs one to make room. */
+        /**
+         * Pauses the writing of a snapshot in favour of the log, unless the log is too long for the
+         * disk and needs that snapshot to shrink.
+         */
         private void pause(long nanos) {
             if (!storage.survey().plan().isLogTooLong()) {
                 snapshots.pause(nanos);

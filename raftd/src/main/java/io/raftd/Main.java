@@ -9,7 +9,6 @@ import io.raftd.config.Flags.Verb;
 import io.raftd.config.SettingValues;
 import io.raftd.files.Build;
 import io.raftd.files.ProgramFiles;
-import io.raftd.host.Answer;
 import io.raftd.host.Detachment;
 import io.raftd.host.FormerOptions;
 import io.raftd.host.InitCommands;
@@ -19,6 +18,7 @@ import io.raftd.host.RestartCommand;
 import io.raftd.host.StartCommand;
 import io.raftd.host.StopCommand;
 import io.raftd.host.TlsMarker;
+import io.raftd.host.VerbOutput;
 import io.raftd.logging.SystemdJournal;
 import io.raftd.node.port.StateTooLarge;
 import io.raftd.node.port.StorageFailure;
@@ -54,14 +54,14 @@ public final class Main {
     }
 
     private static int run(String[] args) throws InterruptedException {
-        Answer answer = new Answer(false);
+        VerbOutput answer = new VerbOutput(false);
         try {
             Flags.Invocation invocation = new Flags(Build.describe(version())).parse(args);
             if (invocation.text() != null) {
                 System.out.print(invocation.text());
                 return 0;
             }
-            answer = new Answer(invocation.json());
+            answer = new VerbOutput(invocation.json());
             return switch (invocation.verb()) {
                 case STATUS -> new InitCommands(invocation, answer).status();
                 case RELOAD -> new InitCommands(invocation, answer).reload();
@@ -80,7 +80,7 @@ public final class Main {
         }
     }
 
-    private static int checkAndStart(Flags.Invocation invocation, Answer answer)
+    private static int checkAndStart(Flags.Invocation invocation, VerbOutput answer)
             throws InterruptedException {
         Verb verb = invocation.verb();
         SettingValues options = options(invocation);
@@ -146,7 +146,8 @@ public final class Main {
         return SettingValues.of(invocation.flags(), System.getenv(), invocation.config());
     }
 
-    private static ExitCode serve(DaemonConfig config, Service service, Verb verb, Answer answer)
+    private static ExitCode serve(
+            DaemonConfig config, Service service, Verb verb, VerbOutput answer)
             throws InterruptedException {
         try {
             return service.run(verb.starts());

@@ -16,7 +16,6 @@ import io.raftd.config.SettingsInEffect;
 import io.raftd.config.TlsConfig;
 import io.raftd.disk.DiskThread;
 import io.raftd.files.FileProblem;
-import io.raftd.host.Answer;
 import io.raftd.host.DataPathProblem;
 import io.raftd.host.IgnoredSignals;
 import io.raftd.host.MarkerFile;
@@ -26,6 +25,7 @@ import io.raftd.host.RunState;
 import io.raftd.host.RunState.Phase;
 import io.raftd.host.StartCommand;
 import io.raftd.host.TlsMarker;
+import io.raftd.host.VerbOutput;
 import io.raftd.logging.DaemonThreads;
 import io.raftd.metrics.DurationBuckets;
 import io.raftd.metrics.Histogram;
@@ -89,7 +89,7 @@ final class Service {
     private final SettingValues options;
     private final Supplier<SettingValues> reread;
     private final Diagnostics diagnostics;
-    private final Answer answer;
+    private final VerbOutput answer;
     private final CompletableFuture<ExitCode> exit = new CompletableFuture<>();
     private final Histogram fsyncs = new Histogram(TimeUnit.SECONDS.toNanos(10));
     private final DurationBuckets allFsyncs = new DurationBuckets();
@@ -132,7 +132,7 @@ final class Service {
             SettingValues options,
             Supplier<SettingValues> reread,
             Diagnostics diagnostics,
-            Answer answer) {
+            VerbOutput answer) {
         this.answer = answer;
         this.config = config;
         this.version = version;
@@ -257,7 +257,7 @@ final class Service {
             DiskFiles files = DiskFiles.open(config.data(), this::fsynced);
             List<Path> readable = OwnerOnly.tighten(config.data());
             if (!readable.isEmpty()) {
-                log.warn(DataPathProblem.readable(config.data(), readable.get(0)));
+                log.warn(DataPathProblem.readable(config.data(), readable.getFirst()));
             }
             return files;
         } catch (IOException e) {
@@ -405,7 +405,7 @@ final class Service {
         if (stopping.get()) {
             exit.complete(atOnce);
         } else if (isSafeStopWanted()) {
-            await(running, running.checkFiles(), elapsedMs -> stopIfSafe(running));
+            await(running, running.checkFiles(), _ -> stopIfSafe(running));
         } else if (!beginStop(running)) {
             exit.complete(atOnce);
         }
@@ -475,7 +475,7 @@ final class Service {
         LongSupplier elapsedMs = () -> TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - start);
         Runnable waiting = () -> {
             StopLimit limit = new StopLimit(running.snapshotBytes());
-            while (!step.handle((done, failure) -> true)
+            while (!step.handle((_, _) -> true)
                     .completeOnTimeout(false, StopLimit.STEP_MS, TimeUnit.MILLISECONDS)
                     .join()) {
                 long ms = elapsedMs.getAsLong();

@@ -43,7 +43,7 @@ final class AddressRace implements Closeable {
     @Nullable
     Greeting advance() throws IOException {
         advancedAt = engine.nanoTime();
-        Greeting best = attempts.get(0);
+        Greeting best = attempts.getFirst();
         boolean pending = false;
         for (int i = 0; i < attempts.size(); i++) {
             Greeting attempt = attempts.get(i);
@@ -74,7 +74,7 @@ final class AddressRace implements Closeable {
 
     private Greeting choose(Greeting winner) throws IOException {
         peer.reachedAt = winner.address;
-        if (winner != attempts.get(0)) {
+        if (winner != attempts.getFirst()) {
             peer.connected(null);
         }
         for (Greeting attempt : attempts) {
@@ -91,7 +91,7 @@ final class AddressRace implements Closeable {
         long next = advancedAt < headStartEnd
                 ? headStartEnd
                 : advancedAt < settleAt ? settleAt : Long.MAX_VALUE;
-        return attempts.get(0).isOver() ? next : Math.min(next, route.wakeAt());
+        return attempts.getFirst().isOver() ? next : Math.min(next, route.wakeAt());
     }
 
     /** See {@link RoutedStream#failure}. */

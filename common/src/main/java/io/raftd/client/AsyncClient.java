@@ -110,7 +110,7 @@ public final class AsyncClient implements Executor, Closeable {
                     List.of()));
         }
         CompletableFuture<Outcome> result = new CompletableFuture<>();
-        send(request, body, timeout, RetryingRequest.HEDGE_DELAY, (outcome, node) -> {
+        send(request, body, timeout, RetryingRequest.HEDGE_DELAY, (outcome, _) -> {
             pendingBytes.addAndGet(-bytes);
             result.complete(outcome);
         });
@@ -130,7 +130,7 @@ public final class AsyncClient implements Executor, Closeable {
                 ByteString.EMPTY,
                 within,
                 patience.toNanos(),
-                (outcome, node) -> result.complete(outcome));
+                (outcome, _) -> result.complete(outcome));
         return result;
     }
 

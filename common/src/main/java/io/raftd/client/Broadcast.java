@@ -28,7 +28,7 @@ final class Broadcast implements RequestDriver {
     private final long start;
     private final long deadline;
     private final Map<Endpoint, Target> targets = new HashMap<>();
-    private Consumer<TimedReply> onAnswer = reply -> {};
+    private Consumer<TimedReply> onAnswer = _ -> {};
     private boolean interrupted;
     private List<NodeReply> replies = List.of();
 

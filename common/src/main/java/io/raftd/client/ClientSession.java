@@ -53,14 +53,14 @@ final class ClientSession {
         }
     }
 
-    /** Returns whether the window has room for another write. */
-    boolean hasRoom() {
+    /** Returns whether the window has space for another write. */
+    boolean hasSpace() {
         return next - firstIncomplete < WINDOW;
     }
 
     /** Returns the sequence number for a new write. */
     long begin() {
-        if (!hasRoom()) {
+        if (!hasSpace()) {
             throw new IllegalStateException(
                     "sequence " + next + " >= firstIncomplete " + firstIncomplete + " + " + WINDOW);
         }

@@ -237,12 +237,12 @@ public final class ClusterClient implements Closeable {
 
     /** Works like {@link #askAll(Request)} with the given timeout. */
     public List<NodeReply> askAll(Request request, Duration timeout) {
-        return broadcast(request, timeout, reply -> {}).replies();
+        return broadcast(request, timeout, _ -> {}).replies();
     }
 
     /** Works like {@link #askAll(Request, Duration)}, and also times each node's round trip. */
     public List<TimedReply> askAllTimed(Request request, Duration timeout) {
-        return askAllTimed(request, timeout, reply -> {});
+        return askAllTimed(request, timeout, _ -> {});
     }
 
     /**

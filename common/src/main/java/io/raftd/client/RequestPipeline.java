@@ -99,7 +99,7 @@ final class RequestPipeline {
             due.addAll(calls.values());
         }
         boolean anyFinished = false;
-        while (!blocked.isEmpty() && (session == null || session.hasRoom())) {
+        while (!blocked.isEmpty() && (session == null || session.hasSpace())) {
             anyFinished |= advance(blocked.remove(), now);
         }
         // Finishing a call may add a new call to the queue. Leave new calls for the next run.
@@ -158,7 +158,7 @@ final class RequestPipeline {
             if (session == null) {
                 session = ClientSession.random(routes.clusterTimeMs());
             }
-            if (!session.hasRoom()) {
+            if (!session.hasSpace()) {
                 return false;
             }
             call.session = session;

@@ -64,7 +64,7 @@ final class RetryingRequest implements RequestDriver {
     private final RequestOutcome result;
     private final Map<Endpoint, PeerState> asked = new HashMap<>();
     private long hedgeDelay = HEDGE_DELAY;
-    private Consumer<String> onInterim = reason -> {};
+    private Consumer<String> onInterim = _ -> {};
     private long deadline;
     private long lastSent;
 
@@ -150,7 +150,7 @@ final class RetryingRequest implements RequestDriver {
         asksUnconfirmed = allowed;
     }
 
-    /** Sets who is told why the timeout has started anew. */
+    /** Sets who is told why the timeout has started again. */
     void onInterim(Consumer<String> listener) {
         onInterim = listener;
     }
@@ -515,7 +515,7 @@ final class RetryingRequest implements RequestDriver {
         }
     }
 
-    /** Returns the node that the request needs, if that node has no room for a connection. */
+    /** Returns the node that the request needs, if that node has no space for a connection. */
     private @Nullable Peer turningAway() {
         boolean redirected = result.code() == ErrorCode.NO_LEADER;
         if (!redirected && result.code() != ErrorCode.UNREACHABLE) {

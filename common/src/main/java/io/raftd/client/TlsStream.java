@@ -116,7 +116,7 @@ final class TlsStream implements ByteStream {
                     ? ""
                     : ", but this client has the certificate '"
                             + Certificates.shorten(
-                                    Certificates.name(credentials.chain().get(0)))
+                                    Certificates.name(credentials.chain().getFirst()))
                             + "'";
             throw new TlsException(
                     "the node at " + endpoint + " does not use TLS" + unused,
@@ -210,7 +210,7 @@ final class TlsStream implements ByteStream {
     public int write(ByteBuffer from) throws IOException {
         int start = from.position();
         do {
-            // Keep room for one record, so that the SSLEngine can always answer a TLS key update.
+            // Keep space for one record, so that the SSLEngine can always answer a TLS key update.
             while (from.hasRemaining() && unsent.remaining() >= 2 * RECORD) {
                 encrypt(from);
             }

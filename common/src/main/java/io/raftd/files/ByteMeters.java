@@ -11,7 +11,7 @@ public interface ByteMeters {
     long UNKNOWN = 0;
 
     /** Shows nothing. */
-    ByteMeters NONE = (activity, totalBytes) -> bytes -> {};
+    ByteMeters NONE = (_, _) -> bytes -> {};
 
     /** Begins a pass. The result takes the size of each part that is done. */
     LongConsumer begin(String activity, long totalBytes);

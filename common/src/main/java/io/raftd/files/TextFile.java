@@ -25,7 +25,7 @@ public final class TextFile implements Closeable {
     /** The limit for a file that is read whole, such as a configuration or a certificate. */
     private static final int MAX_FILE_BYTES = 1 << 20;
 
-    /** A line has room for the largest value, escaped as JSON and again in Base64. */
+    /** A line has space for the largest value, escaped as JSON and again in Base64. */
     private static final int MAX_LINE_BYTES = 64 << 20;
 
     private static final String BYTE_ORDER_MARK = "\ufeff";

@@ -64,7 +64,7 @@ public final class WriteBehind extends OutputStream {
         byte[] full = buffer;
         int length = filled;
         last = last.thenApplyAsync(
-                previous -> {
+                _ -> {
                     try {
                         out.write(full, 0, length);
                     } catch (IOException e) {
@@ -107,7 +107,7 @@ public final class WriteBehind extends OutputStream {
     /** Waits until the thread no longer uses the stream. It neither flushes nor fails. */
     @Override
     public void close() {
-        last.handle((bytes, failure) -> true).join();
+        last.handle((_, _) -> true).join();
         thread.shutdown();
     }
 }

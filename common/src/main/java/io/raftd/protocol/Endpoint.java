@@ -42,7 +42,7 @@ public record Endpoint(String host, int port, boolean https) {
         if (items.size() > 1) {
             throw bad(text, "is not a single address", EXAMPLE);
         }
-        String address = items.get(0);
+        String address = items.getFirst();
         int scheme = address.indexOf("://");
         int start = scheme < 0 ? 0 : scheme + "://".length();
         int slash = address.indexOf('/', start);

@@ -17,7 +17,7 @@ public enum FrameKind {
     /** A one-way Raft message between members. */
     MESSAGE(6),
     /** A one-way bootstrap message between nodes that have no cluster yet. */
-    BIRTH(7);
+    BOOTSTRAP(7);
 
     private static final FrameKind[] KINDS = values();
 

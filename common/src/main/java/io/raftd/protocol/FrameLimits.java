@@ -10,13 +10,13 @@ public record FrameLimits(int maxHeader, int maxBody) {
 
     /**
      * The limits for responses. The results of a key scan travel in the header, so the header has
-     * room for one result of maximum size.
+     * space for one result of maximum size.
      */
     public static final FrameLimits ANSWER = new FrameLimits(17 << 20, 16 << 20);
 
     /**
-     * The limits for frames between cluster members. The body has room for an AppendEntries message
-     * with a full batch of entries plus one more entry.
+     * The limits for frames between cluster members. The body has space for an AppendEntries
+     * message with a full batch of entries plus one more entry.
      */
     public static final FrameLimits PEER = new FrameLimits(512 << 10, 32 << 20);
 

@@ -17,8 +17,8 @@
  * A connection starts with HELLO. The node answers with WELCOME, or sends REFUSED and closes the
  * connection. A client then sends REQUESTs and receives one RESPONSE for each, in any order. It
  * also receives a new WELCOME when the members change. Nodes send each other one-way MESSAGE or
- * BIRTH frames. A receiver checks both lengths against {@link io.raftd.protocol.FrameLimits} before
- * it allocates memory.
+ * BOOTSTRAP frames. A receiver checks both lengths against {@link io.raftd.protocol.FrameLimits}
+ * before it allocates memory.
  */
 @NullMarked
 package io.raftd.protocol;

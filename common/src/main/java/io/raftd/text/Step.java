@@ -7,15 +7,20 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step of advice, for people and programs alike. If it has both a deed and a command, the deed
- * comes first. The command always ends the printed line, so that it can be copied.
+ * One step of advice, for people and programs alike. If it has both a manual action and a command,
+ * the manual action comes first. The command always ends the printed line, so that it can be
+ * copied.
  *
  * @param text what is printed before the command, with its punctuation
- * @param deed what to do to {@code nodes} outside raftctl, if anything
+ * @param manualAction what to do to {@code nodes} outside raftctl, if anything
  * @param arguments the unquoted words of a raftctl command, or none. See {@link #isRunnable}.
  */
 public record Step(
-        Kind kind, String text, @Nullable Deed deed, List<String> nodes, List<String> arguments)
+        Kind kind,
+        String text,
+        @Nullable ManualAction manualAction,
+        List<String> nodes,
+        List<String> arguments)
         implements Serializable {
     /** The words that stand for a value which the reader must fill in. */
     private static final String PLACEHOLDER =
@@ -26,7 +31,8 @@ public record Step(
         /** To be done, in order. */
         NEXT,
         /**
-         * To be done only if the step before it fails: its deed, or its command if it has no deed.
+         * To be done only if the step before it fails: its manual action, or its command if it has
+         * no manual action.
          */
         OTHERWISE,
         /** An explanation, or something that only a person can decide. */
@@ -46,12 +52,12 @@ public record Step(
         return new Step(Kind.NOTE, text, null, List.of(), List.of());
     }
 
-    public static Step deed(Deed deed, String text, List<String> nodes) {
-        return new Step(Kind.NEXT, text, deed, nodes, List.of());
+    public static Step manual(ManualAction manualAction, String text, List<String> nodes) {
+        return new Step(Kind.NEXT, text, manualAction, nodes, List.of());
     }
 
-    public static Step deed(Deed deed, String text, String... nodes) {
-        return deed(deed, text, List.of(nodes));
+    public static Step manual(ManualAction manualAction, String text, String... nodes) {
+        return manual(manualAction, text, List.of(nodes));
     }
 
     /** Returns a step that is only a {@link #command}. */
@@ -67,17 +73,17 @@ public record Step(
                 all.add(item.toString());
             }
         }
-        return new Step(kind, text, deed, nodes, all);
+        return new Step(kind, text, manualAction, nodes, all);
     }
 
     /** Returns a copy that goes on with ", then:" and this {@link #command}. */
     public Step thenRun(Object... words) {
-        return new Step(kind, text + ", then:", deed, nodes, arguments).command(words);
+        return new Step(kind, text + ", then:", manualAction, nodes, arguments).command(words);
     }
 
     /** Returns this step as the alternative to the step before it. */
     public Step otherwise() {
-        return new Step(Kind.OTHERWISE, text, deed, nodes, arguments);
+        return new Step(Kind.OTHERWISE, text, manualAction, nodes, arguments);
     }
 
     /** Returns whether the step has a command without placeholders such as HOST:PORT. */

@@ -10,7 +10,7 @@ public final class Steps {
 
     private Steps() {}
 
-    /** Returns steps that have neither a deed nor a command. */
+    /** Returns steps that have neither a manual action nor a command. */
     public static List<Step> prose(String... texts) {
         List<Step> steps = new ArrayList<>();
         for (String text : texts) {
@@ -39,7 +39,7 @@ public final class Steps {
         return List.copyOf(lines);
     }
 
-    /** Returns the labelled line of the first thing to do, for places with little room. */
+    /** Returns the labelled line of the first thing to do, for places with little space. */
     public static @Nullable String firstLine(List<Step> steps) {
         return steps.stream()
                 .filter(step -> step.kind() == Step.Kind.NEXT)

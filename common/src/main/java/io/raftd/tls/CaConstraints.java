@@ -20,7 +20,7 @@ final class CaConstraints {
 
     /** Describes the first constraint that a path breaks, or returns null. */
     static @Nullable String violation(List<X509Certificate> path, Side side) {
-        X509Certificate leaf = path.get(0);
+        X509Certificate leaf = path.getFirst();
         X509Certificate authority = path.getLast();
         if (leaf.equals(authority)) {
             return null;
@@ -54,7 +54,7 @@ final class CaConstraints {
             return "whose path length is limited to " + maxIntermediates(authority);
         }
         for (X509Certificate certificate : below) {
-            if (!permitsNames(authority, certificate, certificate.equals(below.get(0)))) {
+            if (!permitsNames(authority, certificate, certificate.equals(below.getFirst()))) {
                 return "whose name constraints forbid a name of '"
                         + Certificates.shortName(certificate) + "'";
             }

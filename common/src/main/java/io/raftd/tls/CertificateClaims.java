@@ -74,7 +74,7 @@ public record CertificateClaims(
     }
 
     private static CertificateClaims parse(List<String> uris, List<String> hosts) {
-        String[] parts = uris.get(0).split(":", 4);
+        String[] parts = uris.getFirst().split(":", 4);
         if (uris.size() == 1 && parts.length == 3 && parts[1].equals("node")) {
             return ofNode(parts[2], hosts);
         }

@@ -18,7 +18,7 @@ public final class CertificateProbe {
      */
     public static List<X509Certificate> fetch(InetSocketAddress address, int timeoutMs)
             throws IOException {
-        SSLContext context = TlsCredentials.newContext(null, new HandshakeTrust(chain -> {}));
+        SSLContext context = TlsCredentials.newContext(null, new HandshakeTrust(_ -> {}));
         try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket()) {
             socket.connect(address, timeoutMs);
             socket.setSoTimeout(timeoutMs);

@@ -32,7 +32,7 @@ public final class Certificates {
         List<AlternativeName> others = AlternativeName.of(certificate);
         return others.isEmpty()
                 ? certificate.getSubjectX500Principal().getName()
-                : others.get(0).value();
+                : others.getFirst().value();
     }
 
     /** Returns the holder's name, limited as by {@link #shorten}. */

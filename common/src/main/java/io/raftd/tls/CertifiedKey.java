@@ -9,7 +9,7 @@ import java.util.List;
 /** A private key and its certificate chain. The chain starts with the key's own certificate. */
 public record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
     public X509Certificate certificate() {
-        return chain.get(0);
+        return chain.getFirst();
     }
 
     /** Returns whether the key belongs to the certificate, by making and verifying a signature. */

@@ -37,7 +37,7 @@ final class PathSearch {
 
     PathSearch(List<X509Certificate> chain, Side side, Instant now) {
         this.chain = chain;
-        this.leaf = chain.get(0);
+        this.leaf = chain.getFirst();
         this.side = side;
         this.now = now;
     }

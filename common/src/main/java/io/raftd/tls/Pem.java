@@ -124,7 +124,7 @@ public final class Pem {
             for (byte[] bare : blocks(algorithm + " " + KEY)) {
                 keys.add(Der.sequence(
                         Der.integer(0),
-                        Der.elements(publicKey.getEncoded()).get(0),
+                        Der.elements(publicKey.getEncoded()).getFirst(),
                         Der.value(Der.OCTET_STRING, bare)));
             }
             if (keys.isEmpty() && text.contains(marker("BEGIN", "ENCRYPTED " + KEY))) {
@@ -135,7 +135,7 @@ public final class Pem {
                         file + " holds no " + algorithm + " private key", COPY_AGAIN);
             }
             return KeyFactory.getInstance(algorithm)
-                    .generatePrivate(new PKCS8EncodedKeySpec(keys.get(0)));
+                    .generatePrivate(new PKCS8EncodedKeySpec(keys.getFirst()));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             // The cause is left out, because its message may quote the key.
             throw new TlsException(

@@ -31,8 +31,7 @@ public final class TlsServer {
     /** Creates a server. Both credentials must have a certificate, and may be the same. */
     public TlsServer(TlsCredentials forClients, TlsCredentials forPeers) {
         context = TlsCredentials.newContext(
-                new HandshakeKey(forClients.own(), forPeers.own()),
-                new HandshakeTrust(chain -> {}));
+                new HandshakeKey(forClients.own(), forPeers.own()), new HandshakeTrust(_ -> {}));
         context.getServerSessionContext().setSessionCacheSize(MAX_CACHED_SESSIONS);
     }
 

@@ -68,7 +68,7 @@ public record TrustedAuthorities(List<X509Certificate> certificates, String orig
      */
     public CertificatePath verify(List<X509Certificate> chain, Side side, Instant now)
             throws TlsException {
-        checkLeaf(chain.get(0), side, now);
+        checkLeaf(chain.getFirst(), side, now);
         try {
             return validateInOrder(chain, side, now);
         } catch (TlsException invalid) {
@@ -105,7 +105,7 @@ public record TrustedAuthorities(List<X509Certificate> certificates, String orig
         try {
             return new PathSearch(chain, side, now).find(certificates);
         } catch (GeneralSecurityException e) {
-            throw invalid(chain.get(0), e);
+            throw invalid(chain.getFirst(), e);
         }
     }
 
@@ -119,11 +119,11 @@ public record TrustedAuthorities(List<X509Certificate> certificates, String orig
         try {
             path.add(validate(path, now));
         } catch (GeneralSecurityException e) {
-            throw invalid(chain.get(0), e);
+            throw invalid(chain.getFirst(), e);
         } catch (RuntimeException e) {
             // The JDK fails like this on a URI without a host under a constraint on URIs.
             throw invalid(
-                    chain.get(0),
+                    chain.getFirst(),
                     new CertPathValidatorException("Java cannot check its chain: " + e));
         }
         checkDates(path.get(length), now);

@@ -50,8 +50,8 @@ class ClientSessionTest {
         long next = 1;
         for (int i = 0; i < 20_000; i++) {
             long first = pending.stream().min(Long::compare).orElse(next);
-            assertThat(session.hasRoom()).isEqualTo(next - first < ClientSession.WINDOW);
-            if (session.hasRoom()
+            assertThat(session.hasSpace()).isEqualTo(next - first < ClientSession.WINDOW);
+            if (session.hasSpace()
                     && (pending.isEmpty() || pending.size() < 50 && random.nextBoolean())) {
                 assertThat(session.begin()).isEqualTo(next);
                 pending.add(next++);
@@ -72,12 +72,12 @@ class ClientSessionTest {
             session.begin();
         }
         session.end(2);
-        assertThat(session.hasRoom()).isFalse();
+        assertThat(session.hasSpace()).isFalse();
         assertThatThrownBy(session::begin)
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("sequence 1025 >= firstIncomplete 1 + 1024");
         session.end(1);
-        assertThat(session.hasRoom()).isTrue();
+        assertThat(session.hasSpace()).isTrue();
     }
 
     @Test

@@ -145,7 +145,7 @@ class RoutedStreamTest {
     }
 
     @Test
-    void namesALeaderThatHasNoRoomForAConnection() {
+    void namesALeaderThatHasNoSpaceForAConnection() {
         leader.greeter(exchange -> exchange.refuse(ErrorCode.BUSY, "all connections are in use"));
         Duration brief = Duration.ofSeconds(3);
         try (ClusterClient client = new ClusterClient(

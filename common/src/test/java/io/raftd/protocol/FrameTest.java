@@ -170,7 +170,7 @@ class FrameTest {
                         "4 REQUEST",
                         "5 RESPONSE",
                         "6 MESSAGE",
-                        "7 BIRTH");
+                        "7 BOOTSTRAP");
     }
 
     private static int word() {

@@ -25,7 +25,7 @@ class StepTest {
     void labelsOnlyWhatIsToBeDone() {
         List<Step> steps = List.of(
                 Step.note("It is down."),
-                Step.deed(Deed.START, "start n3", "n3").thenRun("wait", "healthy"),
+                Step.manual(ManualAction.START, "start n3", "n3").thenRun("wait", "healthy"),
                 Step.of("if it is lost:").command("member", "remove", "n3").otherwise(),
                 Step.run("status"));
         String first = "next: start n3, then: raftctl wait healthy";

@@ -20,19 +20,19 @@ final class AuthClient implements AutoCloseable {
     }
 
     /** Reads once, over a connection of its own. */
-    static Accounts read(Globals globals, AuthRead.Builder subject) {
+    static ListedAccounts read(Globals globals, AuthRead.Builder subject) {
         try (AuthClient client = new AuthClient(globals)) {
             return client.read(subject);
         }
     }
 
-    Accounts read(AuthRead.Builder subject) {
+    ListedAccounts read(AuthRead.Builder subject) {
         Outcome outcome = Store.of(client).attempt(Request.newBuilder().setAuthRead(subject));
         // The caller reports what is missing, by its name.
         if (outcome.code() != ErrorCode.NOT_FOUND) {
             Failure.check(outcome);
         }
-        return new Accounts(outcome.response().getAccounts());
+        return new ListedAccounts(outcome.response().getAccounts());
     }
 
     /** Returns whether there was anything to change. */

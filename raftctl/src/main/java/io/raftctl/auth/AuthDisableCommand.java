@@ -17,7 +17,7 @@ final class AuthDisableCommand extends ChangeVerb {
     }
 
     @Override
-    Plan plan(Accounts now) {
+    Plan plan(ListedAccounts now) {
         return now.list().getEnabled()
                 ? Plan.of(
                                 "turn authentication off",

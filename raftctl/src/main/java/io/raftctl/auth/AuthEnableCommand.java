@@ -25,23 +25,23 @@ final class AuthEnableCommand extends ChangeVerb {
     }
 
     @Override
-    Plan plan(Accounts now) {
+    Plan plan(ListedAccounts now) {
         if (now.list().getEnabled()) {
             return Plan.NOTHING;
         }
-        AccountList.User root = now.findUser(Accounts.ROOT)
+        AccountList.User root = now.findUser(ListedAccounts.ROOT)
                 .orElseThrow(
                         () -> new Failure(ErrorCode.REFUSED, "authentication needs the user root")
                                 .unchanged()
-                                .withNext(Step.run("user", "add", Accounts.ROOT)));
+                                .withNext(Step.run("user", "add", ListedAccounts.ROOT)));
         if (!root.getHasPassword()) {
             checkCertificate(globals());
         }
         List<AuthChange> changes = new ArrayList<>();
-        if (!root.getRolesList().contains(Accounts.ROOT)) {
+        if (!root.getRolesList().contains(ListedAccounts.ROOT)) {
             changes.add(change(Action.GRANT_ROLE)
-                    .setUser(Accounts.ROOT)
-                    .setRole(Accounts.ROOT)
+                    .setUser(ListedAccounts.ROOT)
+                    .setRole(ListedAccounts.ROOT)
                     .build());
         }
         changes.add(change(Action.ENABLE).build());
@@ -60,7 +60,7 @@ final class AuthEnableCommand extends ChangeVerb {
                             ErrorCode.REFUSED,
                             "without a password for root or a certificate, you would be locked out")
                     .unchanged()
-                    .withNext(Step.run("user", "passwd", Accounts.ROOT));
+                    .withNext(Step.run("user", "passwd", ListedAccounts.ROOT));
         }
     }
 }

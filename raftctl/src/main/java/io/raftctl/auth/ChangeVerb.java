@@ -16,7 +16,7 @@ abstract class ChangeVerb extends Verb implements Callable<Integer> {
     /** Declares everything but {@code --dry-run}. */
     abstract void declare(Syntax syntax);
 
-    abstract Plan plan(Accounts now);
+    abstract Plan plan(ListedAccounts now);
 
     /** Adds what a dry run does not need to a change. */
     AuthChange complete(AuthChange planned) {

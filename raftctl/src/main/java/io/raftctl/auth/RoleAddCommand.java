@@ -17,13 +17,13 @@ final class RoleAddCommand extends ChangeVerb {
                 "A role named monitor, reader, writer or admin replaces the built-in one.");
         syntax.parameter("ROLE")
                 .about("the role's name")
-                .takes(String.class, Accounts::name, typed -> role = typed);
+                .takes(String.class, ListedAccounts::name, typed -> role = typed);
         syntax.examples("raftctl role add app");
     }
 
     @Override
-    Plan plan(Accounts now) {
-        if (role.equals(Accounts.ROOT) || now.findStoredRole(role).isPresent()) {
+    Plan plan(ListedAccounts now) {
+        if (role.equals(ListedAccounts.ROOT) || now.findStoredRole(role).isPresent()) {
             return Plan.NOTHING;
         }
         if (!now.holders(role).isEmpty()) {

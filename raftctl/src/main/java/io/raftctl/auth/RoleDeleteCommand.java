@@ -13,17 +13,17 @@ final class RoleDeleteCommand extends ChangeVerb {
         syntax.about("Delete a role, and take it from its users");
         syntax.parameter("ROLE")
                 .about("the role's name")
-                .takes(String.class, Accounts::name, typed -> role = typed);
+                .takes(String.class, ListedAccounts::name, typed -> role = typed);
         syntax.examples("raftctl role delete app");
     }
 
     @Override
-    Plan plan(Accounts now) {
+    Plan plan(ListedAccounts now) {
         if (!now.isBuiltIn(role) && now.findStoredRole(role).isEmpty()) {
             return Plan.NOTHING;
         }
         String what = "the role " + now.storedRole(role).getName();
-        now.checkKeepsRoot(role.equals(Accounts.ROOT));
+        now.checkKeepsRoot(role.equals(ListedAccounts.ROOT));
         return Plan.of(
                         "delete " + what,
                         "Deleted " + what,

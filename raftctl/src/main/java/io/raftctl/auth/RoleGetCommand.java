@@ -15,13 +15,13 @@ final class RoleGetCommand extends Verb implements Callable<Integer> {
         syntax.about("Show a role's permissions");
         syntax.parameter("ROLE")
                 .about("the role's name")
-                .takes(String.class, Accounts::name, typed -> role = typed);
+                .takes(String.class, ListedAccounts::name, typed -> role = typed);
         syntax.examples("raftctl role get app");
     }
 
     @Override
     public Integer call() {
-        Accounts found = AuthClient.read(globals(), AuthRead.newBuilder().setRole(role));
+        ListedAccounts found = AuthClient.read(globals(), AuthRead.newBuilder().setRole(role));
         globals().output().print(RoleView.of(role, found));
         return 0;
     }

@@ -25,7 +25,7 @@ final class RoleGrantPermissionCommand extends ChangeVerb {
                         + " /raftctl/locks/, and the jobs of 'raftctl once' below /raftctl/once/.");
         syntax.parameter("ROLE")
                 .about("the role's name")
-                .takes(String.class, Accounts::name, typed -> role = typed);
+                .takes(String.class, ListedAccounts::name, typed -> role = typed);
         syntax.parameter("ACCESS")
                 .about("read, write or readwrite")
                 .takes(
@@ -39,7 +39,7 @@ final class RoleGrantPermissionCommand extends ChangeVerb {
     }
 
     @Override
-    Plan plan(Accounts now) {
+    Plan plan(ListedAccounts now) {
         KeyRange range = keys.range();
         KeyPermission wanted = KeyPermission.newBuilder()
                 .setType(type)

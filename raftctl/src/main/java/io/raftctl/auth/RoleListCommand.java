@@ -21,8 +21,8 @@ final class RoleListCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Accounts all = AuthClient.read(globals(), AuthRead.newBuilder());
-        List<String> names = new ArrayList<>(Accounts.BUILT_IN);
+        ListedAccounts all = AuthClient.read(globals(), AuthRead.newBuilder());
+        List<String> names = new ArrayList<>(ListedAccounts.BUILT_IN);
         all.list().getRolesList().forEach(role -> names.add(role.getName()));
         List<Column<RoleView>> columns = List.of(
                 Column.of("NAME", RoleView::name),

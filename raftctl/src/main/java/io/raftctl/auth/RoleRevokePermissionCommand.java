@@ -21,13 +21,13 @@ final class RoleRevokePermissionCommand extends ChangeVerb {
         syntax.about("Take a permission from a role", "Name the keys just as they were granted.");
         syntax.parameter("ROLE")
                 .about("the role's name")
-                .takes(String.class, Accounts::name, typed -> role = typed);
+                .takes(String.class, ListedAccounts::name, typed -> role = typed);
         keys.describe(syntax);
         syntax.examples("raftctl role revoke-permission app app/ --prefix");
     }
 
     @Override
-    Plan plan(Accounts now) {
+    Plan plan(ListedAccounts now) {
         KeyRange range = keys.range();
         List<KeyPermission> granted = now.storedRole(role).getPermissionsList();
         for (KeyPermission each : granted) {

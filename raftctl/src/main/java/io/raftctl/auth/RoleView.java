@@ -21,7 +21,7 @@ record RoleView(String name, boolean builtIn, List<KeyPermission> permissions) i
     private record Row(
             String role, @Nullable String access, @Nullable String keys) {}
 
-    static RoleView of(String name, Accounts accounts) {
+    static RoleView of(String name, ListedAccounts accounts) {
         return accounts.isBuiltIn(name)
                 ? new RoleView(name, true, List.of())
                 : new RoleView(name, false, accounts.storedRole(name).getPermissionsList());

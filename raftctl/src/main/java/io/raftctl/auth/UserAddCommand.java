@@ -31,8 +31,8 @@ final class UserAddCommand extends ChangeVerb {
     }
 
     @Override
-    Plan plan(Accounts now) {
-        String user = Accounts.name(TypedPasswords.name(word));
+    Plan plan(ListedAccounts now) {
+        String user = ListedAccounts.name(TypedPasswords.name(word));
         if (password.isChosen() && !user.equals(word)) {
             throw Failure.usage("a password follows '" + user + ":', but an option sets it too")
                     .withNext("give only one of them");

@@ -12,13 +12,13 @@ final class UserDeleteCommand extends ChangeVerb {
         syntax.about("Delete a user", "Its connections and watches end. Its keys stay.");
         syntax.parameter("USER")
                 .about("the user's name")
-                .takes(String.class, Accounts::name, typed -> user = typed);
+                .takes(String.class, ListedAccounts::name, typed -> user = typed);
         syntax.examples("raftctl user delete app");
     }
 
     @Override
-    Plan plan(Accounts now) {
-        now.checkKeepsRoot(user.equals(Accounts.ROOT));
+    Plan plan(ListedAccounts now) {
+        now.checkKeepsRoot(user.equals(ListedAccounts.ROOT));
         return now.findUser(user).isEmpty()
                 ? Plan.NOTHING
                 : Plan.of(

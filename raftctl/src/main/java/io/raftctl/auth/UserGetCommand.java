@@ -21,13 +21,13 @@ final class UserGetCommand extends Verb implements Callable<Integer> {
         syntax.about("Show a user and its rights", "Every user may look at itself.");
         syntax.parameter("USER")
                 .about("the user's name")
-                .takes(String.class, Accounts::name, typed -> user = typed);
+                .takes(String.class, ListedAccounts::name, typed -> user = typed);
         syntax.examples("raftctl user get app");
     }
 
     @Override
     public Integer call() {
-        Accounts found = AuthClient.read(globals(), AuthRead.newBuilder().setUser(user));
+        ListedAccounts found = AuthClient.read(globals(), AuthRead.newBuilder().setUser(user));
         AccountList.User stored = found.user(user);
         globals()
                 .output()

@@ -13,15 +13,15 @@ final class UserGrantRoleCommand extends ChangeVerb {
         syntax.about("Give a user a role");
         syntax.parameter("USER")
                 .about("the user's name")
-                .takes(String.class, Accounts::name, typed -> user = typed);
+                .takes(String.class, ListedAccounts::name, typed -> user = typed);
         syntax.parameter("ROLE")
                 .about("the role's name")
-                .takes(String.class, Accounts::name, typed -> role = typed);
+                .takes(String.class, ListedAccounts::name, typed -> role = typed);
         syntax.examples("raftctl user grant-role app writer");
     }
 
     @Override
-    Plan plan(Accounts now) {
+    Plan plan(ListedAccounts now) {
         now.checkRole(role);
         String what = user + " the role " + role;
         return now.user(user).getRolesList().contains(role)

@@ -30,7 +30,7 @@ final class UserListCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Accounts all = AuthClient.read(globals(), AuthRead.newBuilder());
+        ListedAccounts all = AuthClient.read(globals(), AuthRead.newBuilder());
         Listing<AccountList.User> listing = globals()
                 .output()
                 .listing(new Listing.Shape<>("users", COLUMNS, UserListCommand::write));

@@ -18,14 +18,14 @@ final class UserPasswdCommand extends ChangeVerb {
                         + " their access.");
         syntax.parameter("USER")
                 .about("the user's name")
-                .takes(String.class, Accounts::name, typed -> user = typed);
+                .takes(String.class, ListedAccounts::name, typed -> user = typed);
         password.describe(syntax);
         syntax.examples(
                 "raftctl user passwd app", "raftctl user passwd app --new-password-file app.txt");
     }
 
     @Override
-    Plan plan(Accounts now) {
+    Plan plan(ListedAccounts now) {
         if (user.contains(":") && now.findUser(user).isEmpty()) {
             throw Failure.usage("no user has that name, and USER takes no password")
                     .withNext("give only the name");
@@ -36,7 +36,7 @@ final class UserPasswdCommand extends ChangeVerb {
         if (!password.isNone()) {
             return Plan.of("change " + what, "Changed " + what, change);
         }
-        if (user.equals(Accounts.ROOT) && now.list().getEnabled()) {
+        if (user.equals(ListedAccounts.ROOT) && now.list().getEnabled()) {
             AuthEnableCommand.checkCertificate(globals());
         }
         return has

@@ -13,17 +13,17 @@ final class UserRevokeRoleCommand extends ChangeVerb {
         syntax.about("Take a role from a user");
         syntax.parameter("USER")
                 .about("the user's name")
-                .takes(String.class, Accounts::name, typed -> user = typed);
+                .takes(String.class, ListedAccounts::name, typed -> user = typed);
         syntax.parameter("ROLE")
                 .about("the role's name")
-                .takes(String.class, Accounts::name, typed -> role = typed);
+                .takes(String.class, ListedAccounts::name, typed -> role = typed);
         syntax.examples("raftctl user revoke-role app writer");
     }
 
     @Override
-    Plan plan(Accounts now) {
+    Plan plan(ListedAccounts now) {
         now.checkRole(role);
-        now.checkKeepsRoot(user.equals(Accounts.ROOT) && role.equals(Accounts.ROOT));
+        now.checkKeepsRoot(user.equals(ListedAccounts.ROOT) && role.equals(ListedAccounts.ROOT));
         String what = "the role " + role + " from " + user;
         return now.user(user).getRolesList().contains(role)
                 ? Plan.of(

@@ -4,7 +4,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterLog;
-import io.raftctl.cluster.ClusterLog.Reach;
+import io.raftctl.cluster.ClusterLog.Retained;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.ArchiveSource;
 import io.raftctl.offline.DamageException;
@@ -38,13 +38,13 @@ public final class PastState {
             ClusterLog log,
             long index,
             TransferDeadline deadline) {
-        List<String> nodes = log.reaches().stream()
-                .filter(reach -> base(reach.listed(), index) != null)
-                .sorted(Comparator.comparing(reach -> reach.listed().getLastIndex() < index))
-                .map(Reach::node)
+        List<String> nodes = log.retainedByNode().stream()
+                .filter(retained -> base(retained.listed(), index) != null)
+                .sorted(Comparator.comparing(retained -> retained.listed().getLastIndex() < index))
+                .map(Retained::node)
                 .toList();
         if (nodes.isEmpty()) {
-            Reach furthest = furthest(log);
+            Retained furthest = furthest(log);
             throw outOfReach("index " + index, furthest.node(), furthest.listed());
         }
         UUID cluster = Objects.requireNonNull(probe.client().cluster());
@@ -58,23 +58,23 @@ public final class PastState {
     }
 
     /** Returns the node with the oldest base. */
-    public static Reach furthest(ClusterLog log) {
-        return log.reaches().stream()
-                .min(Comparator.comparingLong(reach -> reach.listed().getBasesCount() == 0
+    public static Retained furthest(ClusterLog log) {
+        return log.retainedByNode().stream()
+                .min(Comparator.comparingLong(retained -> retained.listed().getBasesCount() == 0
                         ? Long.MAX_VALUE
-                        : reach.listed().getBases(0).getIndex()))
+                        : retained.listed().getBases(0).getIndex()))
                 .orElseThrow();
     }
 
     /** Replays the log of one running or stopped node. */
     public static Replay replay(Globals globals, ArchiveSource source, UUID cluster, long index) {
-        ArchiveListed reach = source.reach();
-        SnapshotInfo base = base(reach, index);
+        ArchiveListed retained = source.retained();
+        SnapshotInfo base = base(retained, index);
         if (base == null) {
-            throw outOfReach("index " + index, source.node(), reach);
+            throw outOfReach("index " + index, source.node(), retained);
         }
         try {
-            Replay replay = load(globals, source, cluster, reach, base);
+            Replay replay = load(globals, source, cluster, retained, base);
             return advance(globals, replay, index);
         } catch (OutOfMemoryError e) {
             throw MemoryException.heapIsFull();
@@ -86,7 +86,7 @@ public final class PastState {
             Globals globals,
             ArchiveSource source,
             UUID cluster,
-            ArchiveListed reach,
+            ArchiveListed retained,
             SnapshotInfo base) {
         try (ProgressReporter progress = globals.progress()) {
             TransferMeter meter =
@@ -95,12 +95,12 @@ public final class PastState {
             replay.load(base, bytes -> meter.show(bytes, base.getBytes()));
             return replay;
         } catch (DamageException e) {
-            SnapshotInfo older = base(reach, base.getIndex() - 1);
+            SnapshotInfo older = base(retained, base.getIndex() - 1);
             if (older == null) {
                 throw e;
             }
             globals.say(e.getMessage() + "; starting from index " + older.getIndex());
-            return load(globals, source, cluster, reach, older);
+            return load(globals, source, cluster, retained, older);
         }
     }
 
@@ -116,8 +116,8 @@ public final class PastState {
     }
 
     /** Returns the newest base that is not after this index, or null if there is none. */
-    public static @Nullable SnapshotInfo base(ArchiveListed reach, long index) {
-        return reach.getBasesList().stream()
+    public static @Nullable SnapshotInfo base(ArchiveListed retained, long index) {
+        return retained.getBasesList().stream()
                 .filter(base -> base.getIndex() <= index)
                 .reduce((older, newer) -> newer)
                 .orElse(null);
@@ -127,12 +127,12 @@ public final class PastState {
      * Returns the failure for a moment without a {@link #base}. It offers the earliest moment, but
      * does not take it, because that one may already include the mistake.
      */
-    public static Failure outOfReach(String moment, String node, ArchiveListed reach) {
-        if (reach.getBasesCount() == 0) {
+    public static Failure outOfReach(String moment, String node, ArchiveListed retained) {
+        if (retained.getBasesCount() == 0) {
             return new Failure(ErrorCode.NOT_FOUND, node + " has no state to start from")
                     .withNext("save from another node");
         }
-        SnapshotInfo earliest = reach.getBases(0);
+        SnapshotInfo earliest = retained.getBases(0);
         long index = Math.max(1, earliest.getIndex());
         return new Failure(ErrorCode.NOT_FOUND, moment + " is out of reach")
                 .withDetails(List.of(node + " reaches back to index " + index + " ("

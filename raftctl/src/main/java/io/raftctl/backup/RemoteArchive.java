@@ -28,7 +28,7 @@ public final class RemoteArchive implements ArchiveSource {
     /** Returns a source that also has the entries that are not known to be committed. */
     public static RemoteArchive withWholeLog(RemoteSnapshots node) {
         RemoteArchive whole = new RemoteArchive(node);
-        whole.uncommitted = whole.reach().getLastIndex() + 1;
+        whole.uncommitted = whole.retained().getLastIndex() + 1;
         return whole;
     }
 
@@ -38,7 +38,7 @@ public final class RemoteArchive implements ArchiveSource {
     }
 
     @Override
-    public ArchiveListed reach() {
+    public ArchiveListed retained() {
         return node.askAfterPause(request(ArchiveRead.newBuilder())).response().getArchive();
     }
 

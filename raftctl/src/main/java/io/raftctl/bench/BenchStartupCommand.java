@@ -112,7 +112,7 @@ final class BenchStartupCommand extends Verb implements Callable<Integer> {
     }
 
     private List<String> baseline() {
-        Endpoint node = globals().connection().endpoints().get(0);
+        Endpoint node = globals().connection().endpoints().getFirst();
         Hello hello = Hello.newBuilder().setPurpose(Hello.Purpose.CLIENT).build();
         byte[] frame = Frame.encode(FrameKind.HELLO, 0, hello, Frame.EMPTY);
         return List.of(
@@ -138,21 +138,22 @@ final class BenchStartupCommand extends Verb implements Callable<Integer> {
                 process.destroyForcibly();
                 throw new Failure(
                                 ErrorCode.WAIT_TIMED_OUT,
-                                command.get(0) + " has not exited after " + TIMEOUT_SECONDS + " s")
+                                command.getFirst() + " has not exited after " + TIMEOUT_SECONDS
+                                        + " s")
                         .withNext(Step.run("doctor"));
             }
             long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - start);
             if (process.exitValue() != 0) {
                 throw new Failure(
                                 ErrorCode.FAILED,
-                                command.get(0) + " exited with code " + process.exitValue())
+                                command.getFirst() + " exited with code " + process.exitValue())
                         .withNext(Step.run("doctor"));
             }
             return micros;
         } catch (IOException e) {
             throw new Failure(
                             ErrorCode.FAILED,
-                            "cannot run " + command.get(0) + ": " + FileProblem.reason(e))
+                            "cannot run " + command.getFirst() + ": " + FileProblem.reason(e))
                     .withNext("check that the file exists and is executable");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -50,7 +50,7 @@ final class StoredKeys {
         scan(
                 value -> value.isEmpty() ? !emptyValues : !ValueGenerator.isFromAnyRun(value),
                 keys -> {
-                    String key = keys.get(0).toStringUtf8();
+                    String key = keys.getFirst().toStringUtf8();
                     throw new Failure(
                                     ErrorCode.REFUSED,
                                     "bench would overwrite your key '" + key + "'")

@@ -116,7 +116,7 @@ public final class CommandRunner {
         TypedLine translated = ForeignCommands.translate(line);
         if (translated == null) {
             throw usageErrors(globals, line.withHelp())
-                    .unknownVerb(line.arguments().get(0));
+                    .unknownVerb(line.arguments().getFirst());
         }
         return help(globals, translated.args());
     }

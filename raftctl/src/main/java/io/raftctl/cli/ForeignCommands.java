@@ -277,7 +277,7 @@ final class ForeignCommands {
         List<PositionalParamSpec> parameters = line.verb().positionalParameters();
         if (option.equals("--node")
                 && parameters.size() == 1
-                && parameters.get(0).paramLabel().equals("ID")) {
+                && parameters.getFirst().paramLabel().equals("ID")) {
             return value.isEmpty() ? line.withOption() : line.withOption(value.substring(1));
         }
         return null;

@@ -280,7 +280,7 @@ public final class Globals {
         return delayed;
     }
 
-    /** Makes room for other output. */
+    /** Makes space for other output. */
     void clearProgress() {
         if (delayed != null) {
             delayed.giveWay();

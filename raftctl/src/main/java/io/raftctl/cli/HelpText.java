@@ -167,7 +167,10 @@ public final class HelpText {
         wrap("Examples: ", String.join(", ", examples(spec)));
     }
 
-    /** Creates a subcommand anew, because the parser may have registered only one of them. */
+    /**
+     * Creates a new instance of a subcommand, because the parser may have registered only one of
+     * them.
+     */
     private static CommandSpec spec(VerbGroup group, String name) {
         return Syntax.of(Objects.requireNonNull(group.create(name)));
     }
@@ -248,8 +251,8 @@ public final class HelpText {
      * lines are indented by the length of {@code start}.
      */
     private void wrap(String start, String words) {
-        int room = WIDTH - start.length();
-        int end = words.length() <= room ? -1 : words.lastIndexOf(' ', room);
+        int space = WIDTH - start.length();
+        int end = words.length() <= space ? -1 : words.lastIndexOf(' ', space);
         text.append(start).append(end < 0 ? words : words.substring(0, end)).append('\n');
         if (end >= 0) {
             wrap(" ".repeat(start.length()), words.substring(end + 1));

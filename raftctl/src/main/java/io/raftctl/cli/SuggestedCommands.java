@@ -38,7 +38,7 @@ public record SuggestedCommands(@Nullable String endpoints, List<String> options
     public Step address(Step step) {
         List<String> words = step.arguments();
         List<String> target = endpoints == null ? List.of() : List.of("-e", endpoints);
-        if (words.size() > 2 && words.get(0).equals("-e")) {
+        if (words.size() > 2 && words.getFirst().equals("-e")) {
             target = words.subList(0, 2);
             words = words.subList(2, words.size());
         }

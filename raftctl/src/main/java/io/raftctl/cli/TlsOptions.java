@@ -243,9 +243,9 @@ public final class TlsOptions {
         // A context without a name comes from the files of a node on this machine, and has that
         // node's certificate. Prefer the user's own certificate, so that the audit trail names the
         // user instead of the node.
-        boolean borrowed =
+        boolean referenced =
                 !explicit && context.name() == null && !OFF.equals(context.tls().get("tls"));
-        return borrowed && defaultDirectory() != null ? null : context;
+        return referenced && defaultDirectory() != null ? null : context;
     }
 
     private @Nullable TlsFiles filesOf(Map<String, String> settings) {

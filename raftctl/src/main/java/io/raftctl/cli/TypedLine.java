@@ -129,7 +129,7 @@ final class TypedLine {
         return verb.userObject() instanceof VerbGroup
                         && plain.size() > verbCount
                         && verb.positionalParameters().isEmpty()
-                ? arguments().get(0)
+                ? arguments().getFirst()
                 : null;
     }
 
@@ -159,7 +159,7 @@ final class TypedLine {
         for (int i = count - 1; i >= 0; i--) {
             line.remove((int) plain.get(i));
         }
-        line.addAll(count == 0 ? 0 : plain.get(0), replacement);
+        line.addAll(count == 0 ? 0 : plain.getFirst(), replacement);
         return new TypedLine(verb.root(), line);
     }
 

@@ -67,7 +67,7 @@ final class UsageErrors {
         }
         if (e instanceof UnmatchedArgumentException extra
                 && !extra.getUnmatched().isEmpty()) {
-            return unexpectedArgument(extra.getUnmatched().get(0));
+            return unexpectedArgument(extra.getUnmatched().getFirst());
         }
         if (e instanceof MutuallyExclusiveArgsException
                 || e instanceof MaxValuesExceededException) {
@@ -161,15 +161,15 @@ final class UsageErrors {
     }
 
     private Failure missing(List<ArgSpec> args) {
-        if (args.get(0) instanceof OptionSpec pair && pair.arity().min() == 2) {
+        if (args.getFirst() instanceof OptionSpec pair && pair.arity().min() == 2) {
             return Failure.usage(name(pair) + " needs two values").withNext(HelpText.usage(pair));
         }
-        if (args.get(0) instanceof OptionSpec option
+        if (args.getFirst() instanceof OptionSpec option
                 && line.args().stream().anyMatch(word -> option.equals(line.find(word)))) {
             return Failure.usage(name(option) + " needs a value; '--' ends the options")
                     .withNext(help());
         }
-        if (args.get(0).group() != null) {
+        if (args.getFirst().group() != null) {
             return Failure.usage("one of these options is needed: " + alternatives())
                     .withNext(help());
         }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * What one client does at all nodes together. The rates are per second.
  *
  * @param name the name in its certificate, or empty if it goes by its host
- * @param hosts empty for the clients that the nodes' tables have no room for
+ * @param hosts empty for the clients that the nodes' tables have no space for
  * @param receivedBytes what the nodes receive from it
  */
 public record ClientRate(
@@ -119,7 +119,7 @@ public record ClientRate(
     public String from() {
         return switch (hosts.size()) {
             case 0 -> "others";
-            case 1 -> TerminalText.escape(hosts.get(0));
+            case 1 -> TerminalText.escape(hosts.getFirst());
             default -> Phrases.count(hosts.size(), "host");
         };
     }

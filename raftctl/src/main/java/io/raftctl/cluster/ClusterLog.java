@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public final class ClusterLog {
     /** What one node has. */
-    public record Reach(String node, ArchiveListed listed) {
+    public record Retained(String node, ArchiveListed listed) {
         /** Returns whether the node has all entries from {@code from} to {@code to}. */
         public boolean has(long from, long to) {
             return listed.getFirstIndex() <= from && to <= listed.getLastIndex();
@@ -35,7 +35,7 @@ public final class ClusterLog {
     private final ClusterProbe probe;
 
     /** In the order in which the nodes are tried. */
-    private final List<Reach> reaches = new ArrayList<>();
+    private final List<Retained> retainedByNode = new ArrayList<>();
 
     /** Asks the nodes, the preferred one first, what they have. Fails only if none can say. */
     public ClusterLog(Globals globals, ClusterProbe probe, List<String> nodes) {
@@ -43,15 +43,15 @@ public final class ClusterLog {
         List<Failure> failures = new ArrayList<>();
         for (String node : nodes) {
             try {
-                reaches.add(reach(node));
+                retainedByNode.add(retained(node));
             } catch (Failure e) {
                 Failure.checkInterrupted();
                 failures.add(e.withMessage(
                         "cannot tell how far back " + node + " reaches: " + e.reason()));
             }
         }
-        if (reaches.isEmpty()) {
-            throw failures.get(0);
+        if (retainedByNode.isEmpty()) {
+            throw failures.getFirst();
         }
         failures.forEach(failure -> globals.say(String.valueOf(failure.getMessage())));
     }
@@ -79,33 +79,33 @@ public final class ClusterLog {
                 .getWallTimeMs();
     }
 
-    private Reach reach(String node) {
+    private Retained retained(String node) {
         Outcome outcome = askArchive(node, ArchiveRead.newBuilder());
-        return new Reach(node, Failure.check(outcome).response().getArchive());
+        return new Retained(node, Failure.check(outcome).response().getArchive());
     }
 
     /** Returns what each node that answered has, the preferred one first. */
-    public List<Reach> reaches() {
-        return List.copyOf(reaches);
+    public List<Retained> retainedByNode() {
+        return List.copyOf(retainedByNode);
     }
 
     /** Returns the newest entry that a node knows to be committed. */
     public long lastIndex() {
-        return reaches.stream()
-                .mapToLong(reach -> reach.listed.getLastIndex())
+        return retainedByNode.stream()
+                .mapToLong(retained -> retained.listed.getLastIndex())
                 .max()
                 .orElseThrow();
     }
 
     /** Returns the node with the oldest entry from which no gap leads to the newest. */
-    public Reach furthest() {
-        Reach furthest = reaches.stream()
-                .max(Comparator.comparingLong(reach -> reach.listed.getLastIndex()))
+    public Retained furthest() {
+        Retained furthest = retainedByNode.stream()
+                .max(Comparator.comparingLong(retained -> retained.listed.getLastIndex()))
                 .orElseThrow();
-        for (int round = 1; round < reaches.size(); round++) {
-            for (Reach reach : reaches) {
+        for (int round = 1; round < retainedByNode.size(); round++) {
+            for (Retained retained : retainedByNode) {
                 long before = furthest.listed.getFirstIndex() - 1;
-                furthest = reach.has(before, before) ? reach : furthest;
+                furthest = retained.has(before, before) ? retained : furthest;
             }
         }
         return furthest;
@@ -119,26 +119,26 @@ public final class ClusterLog {
     /** Reads the record at index {@code from}, and the following ones up to {@code maxBytes}. */
     public byte[] records(long from, int maxBytes) {
         Failure failure = gone("no node has entry " + from);
-        for (Reach reach :
-                reaches().stream().filter(each -> each.has(from, from)).toList()) {
+        for (Retained retained :
+                retainedByNode().stream().filter(each -> each.has(from, from)).toList()) {
             try {
-                return records(reach, from, maxBytes);
+                return records(retained, from, maxBytes);
             } catch (Failure e) {
                 Failure.checkInterrupted();
                 failure = e;
                 // The next reads must not wait for this node again.
-                reaches.remove(reach);
-                reaches.add(reach);
+                retainedByNode.remove(retained);
+                retainedByNode.add(retained);
             }
         }
         throw failure;
     }
 
-    private byte[] records(Reach reach, long from, int maxBytes) {
+    private byte[] records(Retained retained, long from, int maxBytes) {
         LogRead read = LogRead.newBuilder().setFrom(from).setMaxBytes(maxBytes).build();
-        Outcome outcome = askArchive(reach.node, ArchiveRead.newBuilder().setLog(read));
+        Outcome outcome = askArchive(retained.node, ArchiveRead.newBuilder().setLog(read));
         if (Failure.check(outcome).body().isEmpty()) {
-            throw gone(reach.node + " no longer has entry " + from);
+            throw gone(retained.node + " no longer has entry " + from);
         }
         return outcome.body().toByteArray();
     }
@@ -148,7 +148,7 @@ public final class ClusterLog {
      * the whole log. The runs may end early.
      */
     public List<ArchiveListed.ClockRun> clockRuns(ProgressReporter progress) {
-        Reach furthest = furthest();
+        Retained furthest = furthest();
         long first = furthest.listed.getFirstIndex();
         long last = furthest.listed.getLastIndex();
         ArchiveRead.Builder read = ArchiveRead.newBuilder().setClockRuns(true);

@@ -9,7 +9,7 @@ import io.raftctl.diagnosis.MemberAdvice;
 import io.raftctl.view.Availability;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.NodeView;
-import io.raftctl.view.Sighting;
+import io.raftctl.view.ProbeResult;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.client.TimedReply;
@@ -105,10 +105,10 @@ public final class ClusterProbe implements Closeable {
     }
 
     private ClusterView poll(Inquiry inquiry, Duration limit) {
-        List<Sighting> sightings = inquiry.rechecks() ? rechecked(limit) : statuses(limit);
+        List<ProbeResult> probeResults = inquiry.rechecks() ? rechecked(limit) : statuses(limit);
         return inquiry.needsAnswer()
-                ? answered(sightings)
-                : ClusterView.of(client.cluster(), sightings, maxLag);
+                ? answered(probeResults)
+                : ClusterView.of(client.cluster(), probeResults, maxLag);
     }
 
     /** Returns whether the followers still name a leader that may be dead or hung. */
@@ -118,21 +118,21 @@ public final class ClusterProbe implements Closeable {
         return leader != null && !leader.isReachable() && leader.witness() == null;
     }
 
-    private List<Sighting> rechecked(Duration limit) {
-        List<Sighting> first = CrowdedNodes.poll(machine, limit, this::statuses, this::combine);
+    private List<ProbeResult> rechecked(Duration limit) {
+        List<ProbeResult> first = CrowdedNodes.poll(machine, limit, this::statuses, this::combine);
         return new StatusRecheck(
                         machine, first, this::combine, address -> client.ask(address, QUERY, limit))
-                .sightings();
+                .probeResults();
     }
 
     /** Returns a view in which to look for doubtful answers. The limit on the lag plays no part. */
-    private ClusterView combine(List<Sighting> sightings) {
-        return ClusterView.of(client.cluster(), sightings, ClusterView.LAG_BY_TIME);
+    private ClusterView combine(List<ProbeResult> probeResults) {
+        return ClusterView.of(client.cluster(), probeResults, ClusterView.LAG_BY_TIME);
     }
 
     /** Combines the result of {@link #statuses} into a view. Fails if no node has answered. */
-    public ClusterView answered(List<Sighting> sightings) {
-        ClusterView view = ClusterView.of(client.cluster(), sightings, maxLag);
+    public ClusterView answered(List<ProbeResult> probeResults) {
+        ClusterView view = ClusterView.of(client.cluster(), probeResults, maxLag);
         if (!view.isAnswered()) {
             throw noAnswer(view, ErrorCode.UNREACHABLE);
         }
@@ -167,7 +167,7 @@ public final class ClusterProbe implements Closeable {
     }
 
     /** Asks every node for its status, and returns each node's answer or error. */
-    public List<Sighting> statuses(Duration limit) {
+    public List<ProbeResult> statuses(Duration limit) {
         return statuses(limit, early -> {});
     }
 
@@ -175,15 +175,16 @@ public final class ClusterProbe implements Closeable {
      * Also passes each answer to {@code early} as it arrives. Several threads may call this at
      * once.
      */
-    public List<Sighting> statuses(Duration limit, Consumer<Sighting> early) {
+    public List<ProbeResult> statuses(Duration limit, Consumer<ProbeResult> early) {
         long startMs = machine.currentTimeMillis();
         long start = machine.nanoTime();
-        Function<TimedReply, Sighting> sighted = timed -> {
+        Function<TimedReply, ProbeResult> sighted = timed -> {
             // To estimate a node's clock offset, assume that the node read its clock halfway
             // between our request and its answer.
             long middle = timed.sentAt() + (timed.answeredAt() - timed.sentAt()) / 2;
             long middleMs = startMs + (middle - start) / 1_000_000;
-            return sighting(timed.reply().endpoint().toString(), timed.reply().outcome(), middleMs)
+            return probeResult(
+                            timed.reply().endpoint().toString(), timed.reply().outcome(), middleMs)
                     .with(timed.contact());
         };
         List<TimedReply> replies =
@@ -194,33 +195,34 @@ public final class ClusterProbe implements Closeable {
     }
 
     /** Returns the status of one node. Fails if the node does not answer. */
-    public Sighting ask(String node) {
+    public ProbeResult ask(String node) {
         long before = machine.currentTimeMillis();
         Outcome outcome = Failure.check(client.ask(node, QUERY));
-        return sighting(node, outcome, before + (machine.currentTimeMillis() - before) / 2);
+        return probeResult(node, outcome, before + (machine.currentTimeMillis() - before) / 2);
     }
 
     /**
      * Returns a newer answer of the same node, or its failure. A node that has failed before is not
      * asked, so that one which hangs is awaited only once.
      */
-    public Sighting askAgain(Sighting old) {
+    public ProbeResult askAgain(ProbeResult old) {
         if (old.status() == null) {
             return old;
         }
         long before = machine.currentTimeMillis();
         Outcome outcome = client.ask(old.address(), QUERY);
         Failure.checkInterrupted();
-        Sighting now = sighting(old.address(), outcome, (before + machine.currentTimeMillis()) / 2);
+        ProbeResult now =
+                probeResult(old.address(), outcome, (before + machine.currentTimeMillis()) / 2);
         return outcome.ok() ? now.with(old.contact()) : now;
     }
 
-    private static Sighting sighting(String address, Outcome outcome, long ourTimeMs) {
+    private static ProbeResult probeResult(String address, Outcome outcome, long ourTimeMs) {
         if (!outcome.ok()) {
-            return Sighting.of(address, outcome.advice());
+            return ProbeResult.of(address, outcome.advice());
         }
         Status status = outcome.response().getStatus();
-        return Sighting.answered(address, status, status.getWallTimeMs() - ourTimeMs);
+        return ProbeResult.answered(address, status, status.getWallTimeMs() - ourTimeMs);
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.raftctl.cluster;
 import io.raftctl.cli.Machine;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.NodeView;
-import io.raftctl.view.Sighting;
+import io.raftctl.view.ProbeResult;
 import io.raftd.client.Contact;
 import io.raftd.protocol.wire.Status;
 
@@ -25,20 +25,20 @@ final class CrowdedNodes {
      * Polls the nodes, and once more if a member is silent although the others count on it. If it
      * stays silent but has worked in between, only this machine fails to reach it.
      */
-    static List<Sighting> poll(
+    static List<ProbeResult> poll(
             Machine machine,
             Duration timeout,
-            Function<Duration, List<Sighting>> poll,
-            Function<List<Sighting>, ClusterView> combine) {
+            Function<Duration, List<ProbeResult>> poll,
+            Function<List<ProbeResult>, ClusterView> combine) {
         long start = machine.nanoTime();
-        List<Sighting> first = poll.apply(timeout);
+        List<ProbeResult> first = poll.apply(timeout);
         Duration taken = Duration.ofNanos(machine.nanoTime() - start);
         ClusterView before = combine.apply(first);
         if (taken.multipliedBy(2).compareTo(timeout) > 0
                 || silent(before).noneMatch(node -> isCountedOn(node, before))) {
             return first;
         }
-        List<Sighting> second = poll.apply(timeout.minus(taken));
+        List<ProbeResult> second = poll.apply(timeout.minus(taken));
         ClusterView after = combine.apply(second);
         List<String> working = silent(after)
                 .filter(node -> isCountedOn(node, after) && hasWorked(node, before, after, taken))

@@ -21,7 +21,7 @@ public record NodeActivity(@Nullable Activity before, Activity now) {
                 .build();
     }
 
-    /** Takes a newer report. One from a restarted node begins anew. */
+    /** Takes a newer report. One from a restarted node begins again. */
     public NodeActivity then(Activity next) {
         long intervalMs = next.getUptimeMs() - now.getUptimeMs();
         if (intervalMs <= 0) {

@@ -7,7 +7,7 @@ import io.raftctl.cli.Machine;
 import io.raftctl.view.BrokenLink;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.NodeView;
-import io.raftctl.view.Sighting;
+import io.raftctl.view.ProbeResult;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.wire.Status;
 import java.time.Duration;
@@ -26,26 +26,26 @@ final class StatusRecheck {
     private static final Duration INTERVAL = Duration.ofMillis(250);
 
     private final Machine machine;
-    private final List<Sighting> sightings;
-    private final Function<List<Sighting>, ClusterView> combine;
+    private final List<ProbeResult> probeResults;
+    private final Function<List<ProbeResult>, ClusterView> combine;
     private final Function<String, Outcome> ask;
 
     /** {@code ask} requests the status at an address. */
     StatusRecheck(
             Machine machine,
-            List<Sighting> first,
-            Function<List<Sighting>, ClusterView> combine,
+            List<ProbeResult> first,
+            Function<List<ProbeResult>, ClusterView> combine,
             Function<String, Outcome> ask) {
         this.machine = machine;
-        this.sightings = new ArrayList<>(first);
+        this.probeResults = new ArrayList<>(first);
         this.combine = combine;
         this.ask = ask;
     }
 
-    /** Returns the first sightings, corrected by what the later answers show. */
-    List<Sighting> sightings() {
+    /** Returns the first probe results, corrected by what the later answers show. */
+    List<ProbeResult> probeResults() {
         Deadline.after(machine, FOR_LINKS).await(INTERVAL, this::areLinked);
-        return sightings;
+        return probeResults;
     }
 
     private boolean areLinked() {
@@ -59,7 +59,7 @@ final class StatusRecheck {
     }
 
     private List<NodeView> unlinked() {
-        return combine.apply(sightings).brokenLinks().stream()
+        return combine.apply(probeResults).brokenLinks().stream()
                 .filter(link -> !link.misdirected())
                 .map(BrokenLink::from)
                 .distinct()
@@ -68,22 +68,22 @@ final class StatusRecheck {
 
     private @Nullable Status askAgain(NodeView node) {
         Status later =
-                ask.apply(sightings.get(indexOf(node)).address()).response().getStatus();
+                ask.apply(probeResults.get(indexOf(node)).address()).response().getStatus();
         return later.getDisk().equals(requireNonNull(node.status()).getDisk()) ? later : null;
     }
 
     private void replaceLinks(NodeView node, Status later) {
         int index = indexOf(node);
-        Sighting first = sightings.get(index);
+        ProbeResult first = probeResults.get(index);
         // The replay of a recording would turn the outdated text into broken links again.
         Status.Builder status = requireNonNull(first.status()).toBuilder()
                 .clearProblems()
                 .clearBrokenLinks()
                 .addAllBrokenLinks(later.getBrokenLinksList());
-        sightings.set(index, first.withStatus(status.build()));
+        probeResults.set(index, first.withStatus(status.build()));
     }
 
     private int indexOf(NodeView node) {
-        return sightings.stream().map(Sighting::status).toList().indexOf(node.status());
+        return probeResults.stream().map(ProbeResult::status).toList().indexOf(node.status());
     }
 }

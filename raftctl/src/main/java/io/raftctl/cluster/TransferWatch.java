@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Follows the transfer of a snapshot to one member, by what the nodes report about it. */
 public final class TransferWatch {
-    /** A transfer that begins anew more often than this is getting nowhere. */
+    /** A transfer that begins again more often than this is getting nowhere. */
     private static final int TOLERATED_RESTARTS = 3;
 
     private final Map<Run, Long> reached = new HashMap<>();

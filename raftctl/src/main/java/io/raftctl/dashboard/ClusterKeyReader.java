@@ -47,7 +47,7 @@ final class ClusterKeyReader implements KeyReader, Closeable {
         }
         try {
             return ByteString.copyFromUtf8(
-                    CertificateClaims.of(tls.chain().get(0)).prefix());
+                    CertificateClaims.of(tls.chain().getFirst()).prefix());
         } catch (TlsException malformed) {
             // The nodes refuse such a certificate, and the dashboard shows their reason.
             return ByteString.EMPTY;

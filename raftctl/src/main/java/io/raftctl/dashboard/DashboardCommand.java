@@ -193,7 +193,7 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
         List<Poll> polls = new ArrayList<>();
         try (DashboardProbe probe = new DashboardProbe(globals())) {
             polls.add(probe.whole(globals().timeout(Globals.REQUEST_TIMEOUT)));
-            boolean answered = polls.get(0).cluster().isAnswered();
+            boolean answered = polls.getFirst().cluster().isAnswered();
             if (answered) {
                 globals().pause(ONCE_INTERVAL);
                 polls.add(probe.whole());

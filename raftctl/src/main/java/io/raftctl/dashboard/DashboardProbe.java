@@ -8,10 +8,10 @@ import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.events.timeline.EventOrder;
 import io.raftctl.events.timeline.NodeEvent;
-import io.raftctl.log.LogTail;
+import io.raftctl.log.RecentEntries;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.NodeView;
-import io.raftctl.view.Sighting;
+import io.raftctl.view.ProbeResult;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Activity;
 import java.io.Closeable;
@@ -98,9 +98,9 @@ final class DashboardProbe implements Closeable {
 
     private Poll complete(StatusBoard.Reading reading, long deadline) throws InterruptedException {
         long timeMs = machine.currentTimeMillis();
-        List<Sighting> sightings = reading.sightings();
+        List<ProbeResult> probeResults = reading.probeResults();
         UUID clusterId = probe.client().cluster();
-        ClusterView view = ClusterView.of(clusterId, sightings, ClusterView.LAG_BY_TIME);
+        ClusterView view = ClusterView.of(clusterId, probeResults, ClusterView.LAG_BY_TIME);
         if (view.clusterId() != null && !view.clusterId().equals(shownCluster)) {
             // The screen starts afresh with another cluster, and so needs the journals again.
             if (shownCluster != null) {
@@ -117,7 +117,7 @@ final class DashboardProbe implements Closeable {
         String leader = view.leaderNode() == null ? null : NodeState.key(view.leaderNode());
         NodeFeed.Service service = NodeFeed.Service.UNTRIED;
         List<NodeEvent> events = new ArrayList<>();
-        Map<String, LogTail> logs = new HashMap<>();
+        Map<String, RecentEntries> logs = new HashMap<>();
         Map<String, Activity> activity = new HashMap<>();
         for (Map.Entry<String, NodeFeed> feed : feeds.entrySet()) {
             boolean leads = feed.getKey().equals(leader);
@@ -136,7 +136,7 @@ final class DashboardProbe implements Closeable {
         return Poll.of(
                         clusterId,
                         timeMs,
-                        sightings,
+                        probeResults,
                         EventOrder.ordered(events),
                         logs,
                         service.readUs(),

@@ -6,8 +6,8 @@ import io.raftctl.cluster.TrialRead;
 import io.raftctl.events.JournalTail;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.lock.LockSurvey;
-import io.raftctl.log.LogTail;
 import io.raftctl.log.LogTailReader;
+import io.raftctl.log.RecentEntries;
 import io.raftctl.view.NodeView;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.wire.Activity;
@@ -27,8 +27,8 @@ final class NodeFeed {
     private final Duration timeout;
     private final JournalTail journal;
     private final LogTailReader log;
-    private final Fetch<News> news = new Fetch<>();
-    private final Fetch<Service> service = new Fetch<>();
+    private final BackgroundFetch<News> news = new BackgroundFetch<>();
+    private final BackgroundFetch<Service> service = new BackgroundFetch<>();
     private long logDueAt = System.nanoTime();
     private long locksDueAt = System.nanoTime();
     private LockSurvey locks = LockSurvey.NONE;
@@ -38,7 +38,7 @@ final class NodeFeed {
     /** @param log the node's tail by its id, or empty if it cannot be read */
     record News(
             List<NodeEvent> events,
-            Map<String, LogTail> log,
+            Map<String, RecentEntries> log,
             @Nullable String logDenial,
             @Nullable Activity activity) {}
 
@@ -67,7 +67,7 @@ final class NodeFeed {
                 probe.client().ask(node.address(), NodeActivity.request(!hasSeries), timeout);
         hasSeries |= activity.ok();
         List<NodeEvent> events = journal.next(List.of(node.address()));
-        Map<String, LogTail> tail = Map.of();
+        Map<String, RecentEntries> tail = Map.of();
         if (System.nanoTime() - logDueAt >= 0) {
             tail = log.read(List.of(node));
             logDueAt = System.nanoTime() + (log.denial() == null ? 0 : DENIAL_NS);

@@ -6,11 +6,11 @@ import io.raftctl.dashboard.model.Poll;
 import io.raftctl.events.EventDecoder;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.lock.LockSurvey;
-import io.raftctl.log.LogTail;
-import io.raftctl.log.LogTail.Line;
+import io.raftctl.log.RecentEntries;
+import io.raftctl.log.RecentEntries.Line;
 import io.raftctl.output.Json;
 import io.raftctl.output.JsonFields;
-import io.raftctl.view.Sighting;
+import io.raftctl.view.ProbeResult;
 import io.raftd.client.Contact;
 import io.raftd.protocol.wire.Activity;
 import io.raftd.protocol.wire.Status;
@@ -38,13 +38,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordingCodec {
     /** Each node's last log entries in the previous poll, by node id. */
-    private Map<String, LogTail> previousLogs = Map.of();
+    private Map<String, RecentEntries> previousLogs = Map.of();
 
     private LockSurvey previousLocks = LockSurvey.NONE;
 
     /** Encodes the next line, without a line terminator. */
     String write(Poll poll) {
-        Map<String, LogTail> old = previousLogs;
+        Map<String, RecentEntries> old = previousLogs;
         previousLogs = poll.logs();
         return Json.object(json -> locks(json.put("timeMs", poll.timeMs()), poll.locks())
                 .put("clusterId", Objects.toString(poll.cluster().clusterId(), null))
@@ -53,8 +53,8 @@ final class RecordingCodec {
                 .put("unserved", poll.readError())
                 .array(
                         "nodes",
-                        poll.sightings(),
-                        (item, node) -> sighting(
+                        poll.probeResults(),
+                        (item, node) -> probeResult(
                                 item.put("lateMs", poll.lateMs().get(node.address())), node))
                 .array(
                         "activity",
@@ -79,20 +79,21 @@ final class RecordingCodec {
         return same ? json : json.object("locks", () -> locks.write(json));
     }
 
-    private static void sighting(Json json, Sighting sighting) {
-        Status status = sighting.status();
-        json.put("address", sighting.address())
-                .put("error", sighting.error())
-                .put("clockOffsetMs", sighting.clockOffsetMs())
-                .put("relay", sighting.contact().relay())
-                .put("obstacle", sighting.contact().obstacle().name())
-                .put("local", sighting.contact().local())
+    private static void probeResult(Json json, ProbeResult probeResult) {
+        Status status = probeResult.status();
+        json.put("address", probeResult.address())
+                .put("error", probeResult.error())
+                .put("clockOffsetMs", probeResult.clockOffsetMs())
+                .put("relay", probeResult.contact().relay())
+                .put("obstacle", probeResult.contact().obstacle().name())
+                .put("local", probeResult.contact().local())
                 .put("status", status == null ? null : base64(status.toByteArray()));
     }
 
-    private static void log(Json json, String node, LogTail log, Map<String, LogTail> old) {
+    private static void log(
+            Json json, String node, RecentEntries log, Map<String, RecentEntries> old) {
         List<Line> lines = log.lines();
-        LogTail previous = old.get(node);
+        RecentEntries previous = old.get(node);
         Set<Line> known = previous == null ? Set.of() : new HashSet<>(previous.lines());
         int kept = 0;
         while (kept < lines.size() && known.contains(lines.get(kept))) {
@@ -100,7 +101,7 @@ final class RecordingCodec {
         }
         json.put("node", node)
                 .put("commitIndex", log.commitIndex())
-                .put("from", lines.isEmpty() ? 0 : lines.get(0).index())
+                .put("from", lines.isEmpty() ? 0 : lines.getFirst().index())
                 .put("kept", kept)
                 .array("lines", lines.subList(kept, lines.size()), RecordingCodec::line);
         if (!log.marks().equals(marks(previous))) {
@@ -108,7 +109,7 @@ final class RecordingCodec {
         }
     }
 
-    private static List<Line> marks(@Nullable LogTail log) {
+    private static List<Line> marks(@Nullable RecentEntries log) {
         return log == null ? List.of() : log.marks();
     }
 
@@ -135,10 +136,10 @@ final class RecordingCodec {
      */
     Poll read(String line) {
         JsonFields poll = JsonFields.of(line);
-        List<Sighting> sightings = new ArrayList<>();
+        List<ProbeResult> probeResults = new ArrayList<>();
         Map<String, Long> lateMs = new HashMap<>();
         for (JsonFields node : poll.objects("nodes")) {
-            sightings.add(sighting(node));
+            probeResults.add(probeResult(node));
             Long late = node.has("lateMs") ? node.numberOrNull("lateMs") : null;
             if (late != null) {
                 lateMs.put(node.string("address"), late);
@@ -152,7 +153,7 @@ final class RecordingCodec {
             }
             events.add(decoded);
         }
-        Map<String, LogTail> logs = new HashMap<>();
+        Map<String, RecentEntries> logs = new HashMap<>();
         for (JsonFields log : poll.objects("logs")) {
             logs.put(log.string("node"), log(log));
         }
@@ -165,7 +166,7 @@ final class RecordingCodec {
         return Poll.of(
                         clusterId == null ? null : UUID.fromString(clusterId),
                         poll.number("timeMs"),
-                        sightings,
+                        probeResults,
                         events,
                         logs,
                         poll.numberOrNull("readUs"),
@@ -190,11 +191,11 @@ final class RecordingCodec {
         return reports;
     }
 
-    private static Sighting sighting(JsonFields node) {
+    private static ProbeResult probeResult(JsonFields node) {
         String status = node.stringOrNull("status");
         String error = node.stringOrNull("error");
         try {
-            return new Sighting(
+            return new ProbeResult(
                     node.string("address"),
                     status == null
                             ? null
@@ -226,8 +227,8 @@ final class RecordingCodec {
                 : Contact.FAILED;
     }
 
-    private LogTail log(JsonFields log) {
-        LogTail known = previousLogs.get(log.string("node"));
+    private RecentEntries log(JsonFields log) {
+        RecentEntries known = previousLogs.get(log.string("node"));
         List<Line> lines = new ArrayList<>();
         long from = log.number("from");
         long kept = log.number("kept");
@@ -240,7 +241,7 @@ final class RecordingCodec {
             throw new IllegalArgumentException("entries are missing before this line");
         }
         lines.addAll(lines(log, "lines"));
-        return new LogTail(
+        return new RecentEntries(
                 log.number("commitIndex"),
                 lines,
                 log.has("marks") ? lines(log, "marks") : marks(known));

@@ -1,6 +1,6 @@
 package io.raftctl.dashboard;
 
-import io.raftctl.view.Sighting;
+import io.raftctl.view.ProbeResult;
 import io.raftd.text.Advice;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -29,10 +29,10 @@ final class StatusBoard {
     private long lastEnded;
     private @Nullable RuntimeException failure;
 
-    private record Entry(Sighting sighting, long round) {}
+    private record Entry(ProbeResult probeResult, long round) {}
 
     /** @param lateMs for how long a node has left a request unanswered, by its address */
-    record Reading(List<Sighting> sightings, Map<String, Long> lateMs) {}
+    record Reading(List<ProbeResult> probeResults, Map<String, Long> lateMs) {}
 
     /** Returns the number of the new round. */
     synchronized long begin() {
@@ -40,26 +40,26 @@ final class StatusBoard {
         return rounds;
     }
 
-    synchronized void answered(long round, Sighting sighting) {
-        Entry known = entries.get(sighting.address());
+    synchronized void answered(long round, ProbeResult probeResult) {
+        Entry known = entries.get(probeResult.address());
         if (known == null || known.round < round) {
             boolean slow = System.nanoTime() - running.getOrDefault(round, System.nanoTime())
                     > MAX_NS_FOR_CLOCKS;
             entries.put(
-                    sighting.address(),
-                    new Entry(slow ? sighting.withoutClockOffset() : sighting, round));
+                    probeResult.address(),
+                    new Entry(slow ? probeResult.withoutClockOffset() : probeResult, round));
             notifyAll();
         }
     }
 
     /** Takes the whole result of a round, which also says which addresses there are. */
-    synchronized void ended(long round, List<Sighting> sightings) {
-        sightings.forEach(sighting -> answered(round, sighting));
+    synchronized void ended(long round, List<ProbeResult> probeResults) {
+        probeResults.forEach(probeResult -> answered(round, probeResult));
         if (round > lastEnded) {
             Map<String, Entry> before = new LinkedHashMap<>(entries);
             entries.clear();
-            sightings.forEach(
-                    sighting -> entries.put(sighting.address(), before.get(sighting.address())));
+            probeResults.forEach(probeResult ->
+                    entries.put(probeResult.address(), before.get(probeResult.address())));
             before.forEach((address, entry) -> {
                 if (entry.round > round) {
                     entries.putIfAbsent(address, entry);
@@ -93,25 +93,25 @@ final class StatusBoard {
         Map<String, Long> lateMs = new HashMap<>();
         entries.forEach((address, entry) -> {
             Map.Entry<Long, Long> unanswered = running.higherEntry(entry.round);
-            if (unanswered != null && entry.sighting.status() != null) {
+            if (unanswered != null && entry.probeResult.status() != null) {
                 lateMs.put(
                         address,
                         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - unanswered.getValue()));
             }
         });
-        List<Sighting> sightings =
-                entries.values().stream().map(Entry::sighting).toList();
-        if (sightings.stream()
+        List<ProbeResult> probeResults =
+                entries.values().stream().map(Entry::probeResult).toList();
+        if (probeResults.stream()
                 .anyMatch(node -> node.status() != null
                         && lateMs.getOrDefault(node.address(), 0L) < SILENCE_MS)) {
-            return new Reading(sightings, lateMs);
+            return new Reading(probeResults, lateMs);
         }
         // Old answers alone must not pass for a healthy cluster.
         return new Reading(
-                sightings.stream()
+                probeResults.stream()
                         .map(node -> node.status() == null
                                 ? node
-                                : Sighting.of(node.address(), Advice.of("no answer yet")))
+                                : ProbeResult.of(node.address(), Advice.of("no answer yet")))
                         .toList(),
                 Map.of());
     }
@@ -121,6 +121,6 @@ final class StatusBoard {
                 && (running.size() == 1
                         || entries.values().stream()
                                 .anyMatch(entry -> entry.round == rounds - 1
-                                        && entry.sighting.status() != null));
+                                        && entry.probeResult.status() != null));
     }
 }

@@ -5,7 +5,7 @@
  * <p>A node's status passes through three forms on its way to the screen:
  *
  * <ol>
- *   <li>The <b>status</b> is the protobuf {@code Status} that the node sends. A {@code Sighting}
+ *   <li>The <b>status</b> is the protobuf {@code Status} that the node sends. A {@code ProbeResult}
  *       pairs the status with the node's address, or holds the error if the node did not answer.
  *       Recordings store this form.
  *   <li>The <b>cluster view</b> is a {@code ClusterView} with a {@code NodeView} per node. It

@@ -13,7 +13,7 @@ import io.raftctl.events.timeline.EventOrder;
 import io.raftctl.output.Text;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.NodeView;
-import io.raftctl.view.Sighting;
+import io.raftctl.view.ProbeResult;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Diagnose;
@@ -104,15 +104,15 @@ final class BundleCollector implements Closeable {
         parts.put("doctor", connected.thenRunAsync(() -> runVerb("doctor", timeout), threads));
         start("events", this::readEvents);
         Set<String> names = new TreeSet<>();
-        List<Sighting> sightings = probe.statuses(patience);
+        List<ProbeResult> probeResults = probe.statuses(patience);
         connected.complete(true);
-        ClusterView view = probe.answered(sightings);
+        ClusterView view = probe.answered(probeResults);
         for (NodeView node : view.nodes()) {
             if (!node.isReachable()) {
                 missing.add(node.name() + ": " + node.error());
             }
         }
-        for (Sighting node : sightings) {
+        for (ProbeResult node : probeResults) {
             if (node.status() != null) {
                 String name = directoryName(node.status().getNode(), names);
                 names.add(name);

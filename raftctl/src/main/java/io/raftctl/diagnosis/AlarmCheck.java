@@ -8,7 +8,7 @@ import io.raftd.names.AlarmCode;
 import io.raftd.protocol.status.StateSize;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.TlsStatus;
-import io.raftd.text.Deed;
+import io.raftd.text.ManualAction;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
@@ -30,7 +30,7 @@ record AlarmCheck(ClusterView view, Audience audience) {
         nodes.forEach(node -> findings.addAll(raisedBy(node)));
         StateSize size = StateSize.of(nodes.stream().map(Answer::status).toList());
         if (size != null && size.isNearLimit()) {
-            findings.add(lackOfRoom(
+            findings.add(lackOfSpace(
                     null, "the state uses " + size + "; at 100%, writes that grow it fail"));
         }
         for (Answer node : nodes) {
@@ -38,7 +38,7 @@ record AlarmCheck(ClusterView view, Audience audience) {
                     .getMemoryWarningsList()
                     .forEach(warning -> findings.add(memory(node.name(), warning)));
             if (StateSize.fitsOnlyOnce(node.status())) {
-                findings.add(lackOfRoom(
+                findings.add(lackOfSpace(
                         node.node(),
                         "the heap of " + node.name()
                                 + " has no space for a second copy of the state"));
@@ -101,8 +101,8 @@ record AlarmCheck(ClusterView view, Audience audience) {
 
     private static Finding keepsFailing(AutopilotTask task) {
         String id = task.node();
-        Step check = Step.deed(
-                Deed.MEND_DISK,
+        Step check = Step.manual(
+                ManualAction.MEND_DISK,
                 "check the disk of " + id + ", and that its data directory outlasts a restart",
                 id);
         return Finding.advised(
@@ -113,8 +113,8 @@ record AlarmCheck(ClusterView view, Audience audience) {
                 .groupedBy(task.reason());
     }
 
-    private Finding lackOfRoom(@Nullable NodeView node, String message) {
-        List<Step> steps = new ProblemAdvice(view, audience.hasKeys()).makeRoom(node);
+    private Finding lackOfSpace(@Nullable NodeView node, String message) {
+        List<Step> steps = new ProblemAdvice(view, audience.hasKeys()).makeSpace(node);
         return Finding.advised(
                         FindingCode.STATE_SIZE, node == null ? null : node.name(), message, steps)
                 .suggesting(ClusterCheck.WIDE_STATUS)

@@ -10,14 +10,14 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Finds a cluster which lacks the room to go back as far as {@code --keep-log} asks. One node that
+ * Finds a cluster which lacks the space to go back as far as {@code --keep-log} asks. One node that
  * reaches back is enough, and a node that is only young is no fault. It also finds the nodes that
  * cannot archive at all.
  */
 final class ArchiveCheck implements Rule {
     @Override
     public List<Finding> examine(ClusterView view) {
-        List<Finding> findings = new ArrayList<>(shortReach(view));
+        List<Finding> findings = new ArrayList<>(shortRetention(view));
         List<String> apart = Answer.members(view).stream()
                 .filter(member -> usage(member).getMountedApart())
                 .map(Answer::name)
@@ -35,7 +35,7 @@ final class ArchiveCheck implements Rule {
         return findings;
     }
 
-    private static List<Finding> shortReach(ClusterView view) {
+    private static List<Finding> shortRetention(ClusterView view) {
         List<Answer> cramped = Answer.members(view).stream()
                 .filter(member -> usage(member).getLacksRoom())
                 .sorted(Comparator.comparingLong(member -> usage(member).getBaseIndex()))
@@ -43,7 +43,7 @@ final class ArchiveCheck implements Rule {
         if (cramped.isEmpty()) {
             return List.of();
         }
-        ArchiveUsage best = usage(cramped.get(0));
+        ArchiveUsage best = usage(cramped.getFirst());
         boolean covered = Answer.members(view).stream()
                 .map(ArchiveCheck::usage)
                 .filter(other -> other.getWantedMs() > 0 && !other.getLacksRoom())
@@ -57,7 +57,7 @@ final class ArchiveCheck implements Rule {
     }
 
     private static Finding finding(List<Answer> cramped, ArchiveUsage best) {
-        String node = cramped.get(0).name();
+        String node = cramped.getFirst().name();
         return Finding.of(
                         FindingCode.REACH_SHORT,
                         cramped.stream().map(Answer::name).toList(),

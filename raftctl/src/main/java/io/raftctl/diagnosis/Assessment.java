@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #reasons}. Risks and recent trouble are {@link #warnings}, which leave the health alone.
  */
 public final class Assessment {
-    /** The last result of {@link #of(ClusterView)}, for which each cell of a table asks anew. */
+    /** The last result of {@link #of(ClusterView)}, for which each cell of a table asks again. */
     private static volatile @Nullable Assessment latest;
 
     private final ClusterView view;
@@ -131,7 +131,7 @@ public final class Assessment {
         Stream.concat(AddressFindings.of(view).stream(), NonMemberFindings.of(view).stream())
                 .filter(finding ->
                         FindingCode.UNREACHABLE.definition.causes.contains(finding.code()))
-                .filter(finding -> !reasonsOf(finding.nodes().get(0)).isEmpty())
+                .filter(finding -> !reasonsOf(finding.nodes().getFirst()).isEmpty())
                 .forEach(all::add);
         Stream.ofNullable(cluster.noSpare()).forEach(all::add);
         return all;

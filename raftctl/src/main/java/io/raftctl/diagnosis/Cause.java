@@ -31,7 +31,7 @@ public record Cause(ClusterView view, List<Finding> findings) {
     }
 
     public Finding root() {
-        return findings.get(0);
+        return findings.getFirst();
     }
 
     /**
@@ -94,7 +94,7 @@ public record Cause(ClusterView view, List<Finding> findings) {
         if (nodes.size() <= root().nodes().size()) {
             return text;
         }
-        NodeView first = view.allCalled(nodes.get(0)).stream()
+        NodeView first = view.allCalled(nodes.getFirst()).stream()
                 .filter(node -> !node.isReachable())
                 .findFirst()
                 .orElse(null);
@@ -195,8 +195,8 @@ public record Cause(ClusterView view, List<Finding> findings) {
      *
      * <p>The advice of another finding of the group is appended in three cases. First, there is no
      * advice so far. Second, the finding is an outcome and asks for a kind of action
-     * ({@link Step#deed()}) that no earlier step has, such as starting a node. Third, the finding
-     * is NO_SPARE, whose advice says which nodes must not be stopped in the meantime.
+     * ({@link Step#manualAction()}) that no earlier step has, such as starting a node. Third, the
+     * finding is NO_SPARE, whose advice says which nodes must not be stopped in the meantime.
      */
     public List<Step> steps() {
         List<Step> steps = new ArrayList<>(
@@ -209,9 +209,11 @@ public record Cause(ClusterView view, List<Finding> findings) {
         for (Finding finding : findings.subList(1, findings.size())) {
             boolean asksMore = finding.code().definition.role == FindingDefinition.Role.OUTCOME
                     && finding.steps().stream()
-                            .map(Step::deed)
-                            .anyMatch(deed -> deed != null
-                                    && steps.stream().noneMatch(step -> step.deed() == deed));
+                            .map(Step::manualAction)
+                            .anyMatch(manualAction -> manualAction != null
+                                    && steps.stream()
+                                            .noneMatch(
+                                                    step -> step.manualAction() == manualAction));
             if (finding.code() == FindingCode.NO_SPARE) {
                 finding.steps().forEach(step -> steps.add(Step.note("meanwhile, " + step)));
             } else if (steps.isEmpty() || asksMore) {

@@ -136,7 +136,7 @@ public final class Causes {
      */
     private boolean isMoveOfANamesake(Finding finding) {
         return finding.code() == FindingCode.MOVED
-                && view.allCalled(finding.nodes().get(0)).size() > 1;
+                && view.allCalled(finding.nodes().getFirst()).size() > 1;
     }
 
     private boolean hitsVoter(Finding fault) {
@@ -186,8 +186,8 @@ public final class Causes {
         List<String> values = new ArrayList<>(Objects.requireNonNull(finding.groupValues()));
         if (finding.code() != FindingCode.MOVED) {
             finding.steps()
-                    .forEach(step ->
-                            values.add(step.kind() + " " + step.deed() + " " + step.arguments()));
+                    .forEach(step -> values.add(
+                            step.kind() + " " + step.manualAction() + " " + step.arguments()));
         }
         Pattern own = ownNames(finding);
         return values.stream().map(value -> own.matcher(value).replaceAll("")).toList();
@@ -195,7 +195,7 @@ public final class Causes {
 
     /** Returns a pattern that matches the id and any address of the finding's node. */
     private Pattern ownNames(Finding finding) {
-        String id = finding.nodes().get(0);
+        String id = finding.nodes().getFirst();
         return Pattern.compile(Stream.concat(
                         Stream.of(
                                 id,

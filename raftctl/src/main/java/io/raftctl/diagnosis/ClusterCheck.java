@@ -42,7 +42,7 @@ record ClusterCheck(ClusterView view, Audience audience) {
 
     /** The outage of a view of one node is that node's. */
     private @Nullable String subject() {
-        return view.alone() ? view.nodes().get(0).name() : null;
+        return view.alone() ? view.nodes().getFirst().name() : null;
     }
 
     private Finding notFormed() {
@@ -210,7 +210,7 @@ record ClusterCheck(ClusterView view, Audience audience) {
 
     private static List<Finding> dissenters(long index, List<List<String>> groups) {
         groups.sort(Comparator.comparingInt(group -> -group.size()));
-        String usual = groups.get(0).get(0);
+        String usual = groups.getFirst().getFirst();
         return groups.stream()
                 .skip(1)
                 .flatMap(List::stream)

@@ -4,7 +4,7 @@ import io.raftctl.view.ClusterView;
 import io.raftd.files.FileSystemRisk;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Advice;
-import io.raftd.text.Deed;
+import io.raftd.text.ManualAction;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 
@@ -58,8 +58,8 @@ final class DiskCheck implements Rule {
                 .advising(List.of(
                         Step.note(
                                 "That is longer than a heartbeat interval, and can delay writes."),
-                        Step.deed(
-                                Deed.MEND_DISK,
+                        Step.manual(
+                                ManualAction.MEND_DISK,
                                 "reduce other load on that disk, or use a faster disk",
                                 member.name()),
                         Step.note(

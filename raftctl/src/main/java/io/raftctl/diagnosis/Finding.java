@@ -80,14 +80,15 @@ public record Finding(
         if (words.isEmpty()) {
             words = List.of("wait", node == null ? "healthy" : "caught-up=" + node);
         }
-        Step next =
-                words.get(0).equals("wait") ? Step.run(words, "--timeout", "10m") : Step.run(words);
+        Step next = words.getFirst().equals("wait")
+                ? Step.run(words, "--timeout", "10m")
+                : Step.run(words);
         return of(code, Stream.ofNullable(node).toList(), message, next).advising(steps);
     }
 
     /** Returns the affected node if there is exactly one, or else null. */
     public @Nullable String soleNode() {
-        return nodes.size() == 1 ? nodes.get(0) : null;
+        return nodes.size() == 1 ? nodes.getFirst() : null;
     }
 
     /** Returns a copy whose advice is the given step, followed by the command {@link #next}. */

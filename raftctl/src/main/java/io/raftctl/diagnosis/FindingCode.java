@@ -183,7 +183,7 @@ public enum FindingCode {
      */
     JOURNAL_FLAWED(warning()),
     /**
-     * No node's archive has room for as long a past as the option {@code --keep-log} asks. A busy
+     * No node's archive has space for as long a past as the option {@code --keep-log} asks. A busy
      * cluster stays like this for good, and is sound. A disk that runs short is {@link #LOW_DISK}.
      */
     REACH_SHORT(note().dueTo(LOW_DISK)),

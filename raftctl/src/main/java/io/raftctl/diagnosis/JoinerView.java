@@ -8,8 +8,8 @@ import io.raftd.protocol.status.StateSize;
 import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.Status;
 import io.raftd.quorum.Capacity;
-import io.raftd.text.Deed;
 import io.raftd.text.HostPort;
+import io.raftd.text.ManualAction;
 import io.raftd.text.Step;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -147,12 +147,12 @@ public record JoinerView(String id, String diskId, String address, long stateLim
     }
 
     public Step freeDisk() {
-        return Step.deed(Deed.FREE_DISK, "free disk space for " + id, id);
+        return Step.manual(ManualAction.FREE_DISK, "free disk space for " + id, id);
     }
 
     public Step addMemory() {
-        return Step.deed(
-                Deed.ADD_MEMORY,
+        return Step.manual(
+                ManualAction.ADD_MEMORY,
                 "restart " + id + " with a larger -Xmx in RAFTD_JAVA_OPTS, or a larger --max-state",
                 id);
     }

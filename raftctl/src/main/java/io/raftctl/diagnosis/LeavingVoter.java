@@ -4,7 +4,7 @@ import io.raftctl.view.ClusterView;
 import io.raftctl.view.NodeView;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.Status;
-import io.raftd.text.Deed;
+import io.raftd.text.ManualAction;
 import io.raftd.text.Step;
 
 import java.util.List;
@@ -63,8 +63,8 @@ public record LeavingVoter(NodeView node, boolean hasMoved, boolean isApart) {
      */
     List<Step> reconnect() {
         String id = node.name();
-        Step network = Step.deed(
-                        Deed.MEND_LINK,
+        Step network = Step.manual(
+                        ManualAction.MEND_LINK,
                         "check the network to " + id + ", whose removal is unfinished",
                         id)
                 .thenRun("wait", "leader");

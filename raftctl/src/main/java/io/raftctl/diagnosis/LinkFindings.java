@@ -3,7 +3,7 @@ package io.raftctl.diagnosis;
 import io.raftctl.view.BrokenLink;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.NodeView;
-import io.raftd.text.Deed;
+import io.raftd.text.ManualAction;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 
@@ -139,7 +139,7 @@ public final class LinkFindings {
             List<String> from = group.getValue();
             if (!to.equals(sources.get(from))) {
                 clauses.add(Phrases.and(from) + " cannot connect to " + Phrases.or(to));
-            } else if (from.get(0).compareTo(to.get(0)) < 0) {
+            } else if (from.getFirst().compareTo(to.getFirst()) < 0) {
                 startsWithAWord |= clauses.isEmpty();
                 clauses.add("no link works between " + String.join(" ", from) + " and "
                         + String.join(" ", to));
@@ -152,15 +152,15 @@ public final class LinkFindings {
                                         link.from().equals(node) || link.to().equals(node))));
         List<Step> steps = new ArrayList<>();
         if (sources.size() == 1) {
-            steps.add(Step.note("The error is: " + links.get(0).cause()));
+            steps.add(Step.note("The error is: " + links.getFirst().cause()));
         }
         if (!bridges.isEmpty()) {
             steps.add(
                     Step.note(Phrases.and(bridges) + " can reach them all, so this is no split."));
         }
-        NodeView target = links.get(0).to();
-        steps.add(Step.deed(
-                Deed.MEND_LINK,
+        NodeView target = links.getFirst().to();
+        steps.add(Step.manual(
+                ManualAction.MEND_LINK,
                 links.stream().allMatch(link -> link.to().equals(target))
                         ? "check the firewall in front of " + target.actualAddress()
                         : "check the network and the firewalls between them",

@@ -6,8 +6,8 @@ import io.raftctl.view.ClusterView;
 import io.raftctl.view.NodeView;
 import io.raftd.client.Contact.Obstacle;
 import io.raftd.quorum.Fitness;
-import io.raftd.text.Deed;
 import io.raftd.text.HostPort;
+import io.raftd.text.ManualAction;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.text.SystemErrors;
@@ -128,7 +128,10 @@ public record MemberAdvice(ClusterView view) {
             return wait == null ? List.of() : wait;
         }
         return List.of(
-                Step.deed(Deed.REBUILD_LOG, "stop " + id + ", drop its log and start it again", id)
+                Step.manual(
+                                ManualAction.REBUILD_LOG,
+                                "stop " + id + ", drop its log and start it again",
+                                id)
                         .thenRun("wait", "caught-up=" + id),
                 Step.note("to drop the log:").command("log", "rebuild", "--data-dir", "DIR"));
     }
@@ -196,8 +199,8 @@ public record MemberAdvice(ClusterView view) {
     public List<Step> link(BrokenLink link) {
         return link.misdirected()
                 ? moved(link.to(), link.to().actualAddress())
-                : List.of(Step.deed(
-                        Deed.MEND_LINK,
+                : List.of(Step.manual(
+                        ManualAction.MEND_LINK,
                         "check the network and the firewalls between them",
                         link.from().name(),
                         link.to().name()));
@@ -241,7 +244,7 @@ public record MemberAdvice(ClusterView view) {
             return certain
                     ? List.of(
                             Step.note("Too few voters still have their logs to elect a leader."),
-                            Step.deed(Deed.RECOVER, "if the logs are lost for good:")
+                            Step.manual(ManualAction.RECOVER, "if the logs are lost for good:")
                                     .command("recover", "survey", "--help"))
                     : List.of(Step.run("status"));
         }
@@ -256,13 +259,13 @@ public record MemberAdvice(ClusterView view) {
         String disks = ids.size() > fatal
                 ? fatal + " of the disks " + (fatal == 1 ? "is" : "are")
                 : fatal == 1
-                        ? "the disk of " + ids.get(0) + " is"
+                        ? "the disk of " + ids.getFirst() + " is"
                         : "the disks of " + Phrases.and(ids)
                                 + (fatal == 2 ? " are both" : " are all");
         return certain
                 ? List.of(
                         start,
-                        Step.deed(Deed.RECOVER, "only if " + disks + " lost for good:")
+                        Step.manual(ManualAction.RECOVER, "only if " + disks + " lost for good:")
                                 .command("recover", "--help")
                                 .otherwise())
                 : List.of(start);
@@ -281,7 +284,8 @@ public record MemberAdvice(ClusterView view) {
         List<String> ids = nodes.stream().map(NodeView::name).toList();
         boolean silent =
                 nodes.stream().anyMatch(node -> node.contact().obstacle() == Obstacle.SILENCE);
-        return Step.deed(Deed.START, (silent ? "restart" : "start") + " raftd on " + where, ids);
+        return Step.manual(
+                ManualAction.START, (silent ? "restart" : "start") + " raftd on " + where, ids);
     }
 
     /**
@@ -337,8 +341,8 @@ public record MemberAdvice(ClusterView view) {
         }
         List<Step> steps = new ArrayList<>(List.of(
                 start,
-                Step.deed(
-                                Deed.START_EMPTY,
+                Step.manual(
+                                ManualAction.START_EMPTY,
                                 "if its disk is lost: start it empty, with --join "
                                         + Objects.requireNonNull(view.leaderNode())
                                                 .address(),
@@ -416,7 +420,8 @@ public record MemberAdvice(ClusterView view) {
         String id = joiner.id();
         NodeView twin = twinOf(joiner);
         if (twin != null) {
-            // This step is deliberately plain text. Step.deed would add an action and a node id for
+            // This step is deliberately plain text. Step.manual would add an action and a node id
+            // for
             // programs that carry out advice. But here the joiner and a working member have the
             // same id, so such a program might wipe the member.
             return List.of(Step.of("start it empty with its own --id; " + id + " runs at "
@@ -427,8 +432,8 @@ public record MemberAdvice(ClusterView view) {
             return wait;
         }
         if (view.removed().stream().anyMatch(gone -> gone.diskId().equals(joiner.diskId()))) {
-            return List.of(Step.deed(
-                    Deed.START_EMPTY,
+            return List.of(Step.manual(
+                    ManualAction.START_EMPTY,
                     "restart " + id + " on an empty directory, because this one was removed",
                     id));
         }
@@ -453,7 +458,7 @@ public record MemberAdvice(ClusterView view) {
         if (others.isEmpty()) {
             return List.of(Step.run("member", "add", id, joiner.address()));
         }
-        NodeView old = others.get(0);
+        NodeView old = others.getFirst();
         if (old.isLearner()) {
             return List.of(
                     remove("", old),
@@ -505,8 +510,8 @@ public record MemberAdvice(ClusterView view) {
     }
 
     Step linkToLeader(String text, String node) {
-        return Step.deed(
-                Deed.MEND_LINK,
+        return Step.manual(
+                ManualAction.MEND_LINK,
                 text,
                 Stream.concat(Stream.of(node), Stream.ofNullable(view.leader())).toList());
     }

@@ -69,7 +69,7 @@ public final class NodeStateText {
             return "disk low";
         }
         if (!alarms.isEmpty()) {
-            return alarms.get(0).state();
+            return alarms.getFirst().state();
         }
         List<FindingCode> reasons = Assessment.of(view).reasonsOf(node.name());
         return Stream.of(FindingCode.STALLED, FindingCode.BUSY, FindingCode.LAGGING)

@@ -8,8 +8,8 @@ import io.raftd.names.MemberState;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.Status;
-import io.raftd.text.Deed;
 import io.raftd.text.HostPort;
+import io.raftd.text.ManualAction;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
 
@@ -56,13 +56,13 @@ public final class NonMemberFindings {
             Step step = successor != null
                             && !successor.isReachable()
                             && HostPort.same(successor.address(), address)
-                    ? Step.deed(
-                            Deed.START_EMPTY,
+                    ? Step.manual(
+                            ManualAction.START_EMPTY,
                             "this is an old disk: mount the current one, or restart " + name
                                     + " empty",
                             name)
-                    : Step.deed(
-                            Deed.STOP,
+                    : Step.manual(
+                            ManualAction.STOP,
                             "stop raftd at " + address + "; you can then delete its data directory",
                             name);
             return Finding.of(

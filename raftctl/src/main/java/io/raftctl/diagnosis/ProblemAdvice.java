@@ -6,7 +6,7 @@ import io.raftd.names.MemberState;
 import io.raftd.protocol.status.DiskHeadroom;
 import io.raftd.protocol.wire.Status;
 import io.raftd.quorum.Fitness;
-import io.raftd.text.Deed;
+import io.raftd.text.ManualAction;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
             return List.of(
                     Step.of("start the other members, or add their addresses with -e")
                             .thenRun("wait", "leader"),
-                    Step.deed(Deed.RECOVER, "only if their logs are lost for good:")
+                    Step.manual(ManualAction.RECOVER, "only if their logs are lost for good:")
                             .command("recover", "--help")
                             .otherwise());
         }
@@ -55,9 +55,11 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
                 .map(NodeView::name)
                 .toList();
         if (!full.isEmpty()) {
-            return List.of(
-                    Step.deed(Deed.FREE_DISK, "free disk space for " + Phrases.and(full), full)
-                            .thenRun("wait", "leader"));
+            return List.of(Step.manual(
+                            ManualAction.FREE_DISK,
+                            "free disk space for " + Phrases.and(full),
+                            full)
+                    .thenRun("wait", "leader"));
         }
         List<NodeView> waiting = view.nodes().stream()
                 .filter(node -> node.status() != null
@@ -83,7 +85,7 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
     List<Step> unstall(NodeView node) {
         String id = node.name();
         Step check = MemberLookup.hasUnstoredEntries(node)
-                ? Step.deed(Deed.MEND_DISK, "check the disk of " + id, id)
+                ? Step.manual(ManualAction.MEND_DISK, "check the disk of " + id, id)
                 : members().linkToLeader("check its link to the leader", id);
         return List.of(check.thenRun("wait", "caught-up=" + id));
     }
@@ -101,9 +103,9 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
             // The node knows the current leader and its connections work, but it has not answered
             // that leader once. A node must write the leader's term to disk before it may answer,
             // so suspect its disk.
-            return List.of(
-                    Step.deed(Deed.MEND_DISK, "check the disk of " + node.name(), node.name())
-                            .thenRun("wait", "caught-up=" + node.name()));
+            return List.of(Step.manual(
+                            ManualAction.MEND_DISK, "check the disk of " + node.name(), node.name())
+                    .thenRun("wait", "caught-up=" + node.name()));
         }
         Step link = members()
                 .linkToLeader(
@@ -115,7 +117,10 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
             // node does not report its free space before it has joined.
             return List.of(
                     link,
-                    Step.deed(Deed.FREE_DISK, "check that its disk has free space", node.name()));
+                    Step.manual(
+                            ManualAction.FREE_DISK,
+                            "check that its disk has free space",
+                            node.name()));
         }
         return List.of(
                 link,
@@ -146,7 +151,7 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
      *     null if the problem is instead that this data is near the maximum size that the cluster
      *     allows
      */
-    List<Step> makeRoom(@Nullable NodeView node) {
+    List<Step> makeSpace(@Nullable NodeView node) {
         if (node == null && view.members().stream().anyMatch(ProblemAdvice::hasLeakedLeases)) {
             return List.of(
                     Step.note(
@@ -162,18 +167,18 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
                 .stream()
                 .toList();
         return node == null
-                ? List.of(Step.deed(
-                        Deed.ADD_MEMORY,
+                ? List.of(Step.manual(
+                        ManualAction.ADD_MEMORY,
                         "delete keys, or give "
-                                + (smallest.isEmpty() ? "all nodes" : smallest.get(0))
+                                + (smallest.isEmpty() ? "all nodes" : smallest.getFirst())
                                 + " more heap or a larger --max-state",
                         smallest.isEmpty()
                                 ? view.members().stream().map(NodeView::name).toList()
                                 : smallest))
                 : List.of(
                         Step.note("A snapshot or a restore may need that copy."),
-                        Step.deed(
-                                Deed.ADD_MEMORY,
+                        Step.manual(
+                                ManualAction.ADD_MEMORY,
                                 "restart " + node.name() + " with a larger -Xmx in RAFTD_JAVA_OPTS",
                                 node.name()));
     }
@@ -186,13 +191,14 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
     List<Step> freeDisk(NodeView node) {
         String free = "free space on " + MemberLookup.host(node);
         if (!node.equals(view.leaderNode())) {
-            return List.of(Step.deed(Deed.FREE_DISK, free, node.name()));
+            return List.of(Step.manual(ManualAction.FREE_DISK, free, node.name()));
         }
         String risk = "It is the leader: when its disk is full, ";
         String successor = successor();
         if (successor == null) {
             return List.of(
-                    Step.note(risk + "writes fail."), Step.deed(Deed.FREE_DISK, free, node.name()));
+                    Step.note(risk + "writes fail."),
+                    Step.manual(ManualAction.FREE_DISK, free, node.name()));
         }
         risk += "writes fail until it hands over.";
         return hasKeys
@@ -202,7 +208,7 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
                 : List.of(
                         Step.note(risk),
                         Step.run("leader", "transfer", successor),
-                        Step.deed(Deed.FREE_DISK, free, node.name()));
+                        Step.manual(ManualAction.FREE_DISK, free, node.name()));
     }
 
     /**
@@ -229,7 +235,7 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
                 MemberLookup.voters(view, voter -> view.fitness(voter) == Fitness.DISK_FULL);
         return full.isEmpty()
                 ? List.of()
-                : List.of(Step.deed(Deed.FREE_DISK, "free disk space there", full)
+                : List.of(Step.manual(ManualAction.FREE_DISK, "free disk space there", full)
                         .thenRun("wait", "healthy"));
     }
 }

@@ -3,7 +3,7 @@ package io.raftctl.diagnosis;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.NodeView;
 import io.raftd.protocol.wire.Status;
-import io.raftd.text.Deed;
+import io.raftd.text.ManualAction;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 
@@ -114,8 +114,8 @@ record RescueAdvice(ClusterView view) {
             NodeView seed = view.usableVoters().stream().findFirst().orElse(leader);
             return List.of(
                     resume,
-                    Step.deed(
-                            Deed.START_EMPTY,
+                    Step.manual(
+                            ManualAction.START_EMPTY,
                             "stop " + id + " and start it empty, with --join " + seed.address(),
                             id),
                     node.isVoter()
@@ -133,10 +133,10 @@ record RescueAdvice(ClusterView view) {
                                     view,
                                     voter -> voter.isBeyondRepair() && !voter.hasLostDirectory())))
                     .thenRun("wait", "healthy"));
-            steps.add(Step.deed(Deed.STOP, "only if you cannot: stop all nodes", all)
+            steps.add(Step.manual(ManualAction.STOP, "only if you cannot: stop all nodes", all)
                     .otherwise());
         } else {
-            steps.add(Step.deed(Deed.STOP, "stop all nodes", all));
+            steps.add(Step.manual(ManualAction.STOP, "stop all nodes", all));
         }
         Collections.addAll(
                 steps,

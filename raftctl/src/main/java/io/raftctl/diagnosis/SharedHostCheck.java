@@ -52,7 +52,8 @@ final class SharedHostCheck implements Rule {
                                         ? "they fail together."
                                         : "the cluster loses its quorum.")),
                         Step.of("move one to another host:")
-                                .command("member", "replace", nodes.get(0), "NEW", "HOST:PORT")))
+                                .command(
+                                        "member", "replace", nodes.getFirst(), "NEW", "HOST:PORT")))
                 .with("host", host)
                 .with("voters", without.voters())
                 .with("needed", without.needed())

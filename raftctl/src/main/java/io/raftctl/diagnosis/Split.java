@@ -7,8 +7,8 @@ import io.raftctl.view.ClusterView;
 import io.raftctl.view.NodeView;
 import io.raftd.names.NodeRole;
 import io.raftd.protocol.wire.Status;
-import io.raftd.text.Deed;
 import io.raftd.text.LinkFailure;
+import io.raftd.text.ManualAction;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.util.ArrayList;
@@ -140,10 +140,12 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
         }
         List<String> all = LinkFindings.names(sides.stream().flatMap(List::stream));
         if (across.stream().anyMatch(link -> link.kind() == LinkFailure.INJECTED)) {
-            steps.add(Step.deed(Deed.MEND_LINK, "end the injected faults that divide them", all));
+            steps.add(Step.manual(
+                    ManualAction.MEND_LINK, "end the injected faults that divide them", all));
             steps.add(HEAL);
         } else {
-            steps.add(Step.deed(Deed.MEND_LINK, "check the network between the sides", all));
+            steps.add(Step.manual(
+                    ManualAction.MEND_LINK, "check the network between the sides", all));
         }
         long ms = across.stream().mapToLong(Split::downMs).min().orElse(0) / 1000 * 1000;
         return Finding.of(

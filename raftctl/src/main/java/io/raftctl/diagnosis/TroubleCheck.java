@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /**
  * Finds trouble that comes and goes, in the incidents of the last ten minutes that each node
- * reports. One incident is no trouble, and neither are handovers and clean restarts.
+ * reports. One incident is no trouble, and neither are leadership transfers and clean restarts.
  */
 final class TroubleCheck implements Rule {
     private static final int MAX_FAILOVERS = 3;

@@ -53,7 +53,7 @@ final class ZoneCheck implements Rule {
 
     private static Finding holdsQuorum(
             ClusterView view, Zones<NodeView> zones, List<String> fatal) {
-        List<NodeView> crowd = zones.votersIn(fatal.get(0));
+        List<NodeView> crowd = zones.votersIn(fatal.getFirst());
         int voters = zones.voters().current().size();
         boolean allAnswer = zones.voters().current().stream().allMatch(NodeView::isReachable);
         List<Step> steps = new ArrayList<>();

@@ -70,7 +70,7 @@ public record ZoneReport(Zones<NodeView> zones) {
         if (!unknown.isEmpty()) {
             parts.add(
                     unknown.size() == 1
-                            ? "the zone of " + unknown.get(0) + " is unknown"
+                            ? "the zone of " + unknown.getFirst() + " is unknown"
                             : "the zones of " + Phrases.and(unknown) + " are unknown");
         }
         return String.join("; ", parts);

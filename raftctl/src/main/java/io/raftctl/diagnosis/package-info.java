@@ -15,8 +15,8 @@
  *   <li>A <em>rule</em> finds risks and recent trouble. They are warnings or notes, and leave the
  *       health alone. {@code Rule} lists all rules.
  *   <li>A <em>step</em> is one line of advice. It may end in a raftctl command. It may also name a
- *       <em>deed</em>: something to do outside raftctl, such as starting a node, as a value that a
- *       program can act on.
+ *       <em>manual action</em>: something to do outside raftctl, such as starting a node, as a
+ *       value that a program can act on.
  *   <li>A <em>cause</em> is a group of findings that are reported as one: a root finding, those
  *       that it explains, and the same finding on other nodes.
  * </ul>

@@ -2,7 +2,7 @@ package io.raftctl.doctor;
 
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
-import io.raftd.text.Deed;
+import io.raftd.text.ManualAction;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 
@@ -61,8 +61,8 @@ final class ClockCheck implements DoctorCheck {
                                 + Phrases.duration(Math.abs(offset))
                                 + (offset > 0 ? " ahead of " : " behind ") + others,
                         Step.run("status", "-o", "json"))
-                .first(Step.deed(
-                        Deed.SET_CLOCK,
+                .first(Step.manual(
+                        ManualAction.SET_CLOCK,
                         "synchronize that clock, for example with NTP",
                         clock.node()))
                 .explained("Only the timestamps of events and log entries are affected.")

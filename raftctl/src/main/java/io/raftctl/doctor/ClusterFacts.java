@@ -29,7 +29,7 @@ record ClusterFacts(
     }
 
     ClusterView first() {
-        return polls.get(0).view();
+        return polls.getFirst().view();
     }
 
     ClusterView now() {
@@ -38,7 +38,7 @@ record ClusterFacts(
 
     /** Returns the time between the first and the last poll. */
     long elapsedMs() {
-        return polls.getLast().atMs() - polls.get(0).atMs();
+        return polls.getLast().atMs() - polls.getFirst().atMs();
     }
 
     /** Returns the members that answered the last poll. */

@@ -66,7 +66,7 @@ final class FactCollector implements Closeable {
 
     ClusterFacts examine() {
         poll(timeout);
-        long due = polls.get(0).atMs() + POLL_INTERVAL.toMillis();
+        long due = polls.getFirst().atMs() + POLL_INTERVAL.toMillis();
         CollectedEvents journals = CollectedEvents.of(globals, shortTimeout);
         globals.pause(Duration.ofMillis(Math.max(1, due - nowMs())));
         poll(shortTimeout);
@@ -93,7 +93,7 @@ final class FactCollector implements Closeable {
     /** Returns whether every node that answered the first poll also answered the latest poll. */
     private boolean isAnswered() {
         ClusterView latest = polls.getLast().view();
-        return polls.get(0).view().nodes().stream()
+        return polls.getFirst().view().nodes().stream()
                 .filter(NodeView::isReachable)
                 .allMatch(node -> latest.nodes().stream()
                         .anyMatch(now -> now.isReachable() && now.name().equals(node.name())));

@@ -5,7 +5,7 @@ import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
 import io.raftd.names.NodeRole;
 import io.raftd.protocol.wire.Status;
-import io.raftd.text.Deed;
+import io.raftd.text.ManualAction;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.util.ArrayList;
@@ -88,7 +88,8 @@ final class LeadershipCheck implements DoctorCheck {
                             name + " still claims to lead term " + status.getTerm() + ", but "
                                     + actualLeader,
                             Step.run("-e", member.node().actualAddress(), "health", "--local"))
-                    .first(Step.deed(Deed.MEND_LINK, "check the network of " + name, name))
+                    .first(Step.manual(
+                            ManualAction.MEND_LINK, "check the network of " + name, name))
                     .explained(name + " cannot commit any write.");
         } else if (status.getTerm() != leader.getTerm()) {
             finding = Finding.of(

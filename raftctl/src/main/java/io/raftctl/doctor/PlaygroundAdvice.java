@@ -7,7 +7,7 @@ import io.raftctl.diagnosis.Split;
 import io.raftctl.playground.DirectoryOption;
 import io.raftctl.playground.LocalNode.State;
 import io.raftctl.playground.Playground;
-import io.raftd.text.Deed;
+import io.raftd.text.ManualAction;
 import io.raftd.text.Step;
 
 import java.util.List;
@@ -48,7 +48,8 @@ record PlaygroundAdvice(Playground playground, List<String> options) {
                     : List.of(Step.run(step.arguments(), options));
         }
         List<Step> starts = playground.nodes().stream()
-                .filter(node -> step.deed() == Deed.START && step.nodes().contains(node.id()))
+                .filter(node -> step.manualAction() == ManualAction.START
+                        && step.nodes().contains(node.id()))
                 .filter(node -> node.state() != State.RUNNING)
                 .map(node -> Step.run(
                         "playground",

@@ -9,7 +9,7 @@ import io.raftctl.view.NodeView.Progress;
 import io.raftctl.view.NodeView.Transfer;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.Status;
-import io.raftd.text.Deed;
+import io.raftd.text.ManualAction;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.util.ArrayList;
@@ -139,7 +139,8 @@ final class ReplicationCheck implements DoctorCheck {
                             member.name() + behind(now) + "; it received none in " + elapsed,
                             Step.run("wait", "caught-up=" + member.name()))
                     .groupedBy(now.lagEntries())
-                    .first(Step.deed(Deed.MEND_LINK, "check its link to the leader", member.name()))
+                    .first(Step.manual(
+                            ManualAction.MEND_LINK, "check its link to the leader", member.name()))
                     .with("lagEntries", now.lagEntries())
                     .with("matchIndex", now.matchIndex())
                     .with("elapsedMs", facts.elapsedMs());

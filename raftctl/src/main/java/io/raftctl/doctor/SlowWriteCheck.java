@@ -5,7 +5,7 @@ import io.raftctl.diagnosis.FindingCode;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.events.timeline.SlowWriteText;
 import io.raftd.names.EventType;
-import io.raftd.text.Deed;
+import io.raftd.text.ManualAction;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 
@@ -70,8 +70,8 @@ final class SlowWriteCheck implements DoctorCheck {
 
     private static Finding summary(ClusterFacts facts, List<NodeEvent> events) {
         List<NodeEvent> clearest = clearest(events);
-        String step = String.valueOf(clearest.get(0).step());
-        String node = String.valueOf(events.get(0).stepNode());
+        String step = String.valueOf(clearest.getFirst().step());
+        String node = String.valueOf(events.getFirst().stepNode());
         long medianUs = clearest.stream()
                 .map(event -> Objects.requireNonNullElse(event.stepUs(), 0L))
                 .sorted()
@@ -90,7 +90,7 @@ final class SlowWriteCheck implements DoctorCheck {
                 .explained("That slowed at least " + writes(events) + " writes; last reported "
                         + Phrases.duration(ageMs) + " ago.")
                 .groupedBy(
-                        causingStep(clearest.get(0)).equals("queue") ? "queue" : step,
+                        causingStep(clearest.getFirst()).equals("queue") ? "queue" : step,
                         Phrases.latency(medianUs),
                         writes(events),
                         Phrases.duration(ageMs))
@@ -103,13 +103,13 @@ final class SlowWriteCheck implements DoctorCheck {
     private static Step remedy(String step, String node) {
         return switch (step) {
             case "fsync", "disk_queue" ->
-                Step.deed(
-                        Deed.MEND_DISK,
+                Step.manual(
+                        ManualAction.MEND_DISK,
                         "reduce other load on that disk, or use a faster disk",
                         node);
             case "network" ->
-                Step.deed(
-                        Deed.MEND_LINK,
+                Step.manual(
+                        ManualAction.MEND_LINK,
                         "check the link to " + node + ", and the CPU load at both ends",
                         node);
             case "send_queue", "round_trip" ->

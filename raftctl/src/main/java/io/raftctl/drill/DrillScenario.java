@@ -158,7 +158,7 @@ abstract class DrillScenario {
         if (reports.size() < nodes.size() || leaders.size() != 1) {
             return null;
         }
-        NodeReport leader = leaders.get(0);
+        NodeReport leader = leaders.getFirst();
         boolean agreed = reports.stream()
                 .allMatch(r -> r.term() == leader.term() && r.leader().equals(leader.id()));
         return agreed ? reports : null;
@@ -262,7 +262,7 @@ abstract class DrillScenario {
         long last = reports.stream().mapToLong(NodeReport::lastIndex).max().orElse(0);
         boolean applied = reports.size() == nodes.size()
                 && reports.stream().allMatch(report -> report.appliedIndex() == last);
-        LogLine line = applied ? cluster.entry(nodes.get(0), last) : null;
+        LogLine line = applied ? cluster.entry(nodes.getFirst(), last) : null;
         return line != null
                         && nodes.stream().allMatch(node -> line.equals(cluster.entry(node, last)))
                 ? line

@@ -20,7 +20,7 @@ final class LaggingFollowerDrill extends DrillScenario {
     void run() {
         NodeReport leader = firstWriteStep();
         List<String> followers = nodesExcept(leader.id());
-        String isolated = followers.get(0);
+        String isolated = followers.getFirst();
         runner.step(
                 "service-goes-on",
                 "Cut " + isolated + " off and write " + WRITES + " keys",

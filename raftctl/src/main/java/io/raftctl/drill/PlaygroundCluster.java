@@ -129,7 +129,7 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
         if (!outcome.ok()) {
             return null;
         }
-        LogEntry entry = RecordDecoder.read(outcome.body().toByteArray(), index).get(0);
+        LogEntry entry = RecordDecoder.read(outcome.body().toByteArray(), index).getFirst();
         return new LogLine(entry.index(), entry.term(), entry.summary(), entry.crc());
     }
 

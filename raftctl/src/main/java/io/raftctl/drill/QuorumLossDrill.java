@@ -37,7 +37,7 @@ final class QuorumLossDrill extends DrillScenario {
                 evidence -> stepDown(evidence, id));
         runner.step(
                 "two-are-enough",
-                "Start " + followers.get(0) + " again and write after=2",
+                "Start " + followers.getFirst() + " again and write after=2",
                 "a leader is elected, and the write is acknowledged",
                 evidence -> {
                     cluster.start(followers.get(0));

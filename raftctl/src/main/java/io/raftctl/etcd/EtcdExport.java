@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * and the second changes it. Written keys get new revisions, which are above all of raftd's.
  */
 record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
-    /** Leaves room for the writes that raftd takes while the operator raises etcd's revision. */
+    /** Leaves space for the writes that raftd takes while the operator raises etcd's revision. */
     private static final long SPARE_REVISIONS = 1_000_000;
 
     /**

@@ -26,7 +26,7 @@ import picocli.CommandLine.Model.CommandSpec;
  * can, and otherwise by a merge.
  */
 final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserSettings {
-    private static final String START_ANEW =
+    private static final String START_AGAIN =
             "import into a new cluster, with empty data directories";
     private static final String AS_ROOT = "give a --user with the role root, or a backup in --file";
 
@@ -114,7 +114,7 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
                 }
                 String reason = requireNonNullElse(raftd.obstacle(), refusal);
                 new EarlierImport(globals(), source, target, raftd.importedAt())
-                        .checkMerge(reason, raftd.obstacle() == null ? AS_ROOT : START_ANEW);
+                        .checkMerge(reason, raftd.obstacle() == null ? AS_ROOT : START_AGAIN);
                 return merge(source, target, reason);
             }
         }
@@ -172,11 +172,11 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
             Readiness raftd) {
         EarlierImport earlier = new EarlierImport(globals(), snapshot, target, raftd.importedAt());
         if (raftd.obstacle() != null) {
-            earlier.checkMerge(raftd.obstacle(), START_ANEW);
+            earlier.checkMerge(raftd.obstacle(), START_AGAIN);
             return merge(origin, target, raftd.obstacle());
         }
         if (earlier.isFromAnotherEtcd()) {
-            earlier.checkMerge("it may be of another etcd", START_ANEW);
+            earlier.checkMerge("it may be of another etcd", START_AGAIN);
             return merge(origin, target, "raftd has the import of another etcd");
         }
         RestoreSteps steps =

@@ -164,7 +164,7 @@ final class ImportTarget implements AutoCloseable {
         Outcome outcome = Store.of(client).attempt(WideTxn.of(puts));
         if (outcome.code() == ErrorCode.TOO_LARGE) {
             throw Failure.of(outcome)
-                    .withMessage("raftd refuses the write at the key " + key(puts.get(0))
+                    .withMessage("raftd refuses the write at the key " + key(puts.getFirst())
                             + " as too large")
                     .withNext("restart the nodes with a larger --max-request");
         }
@@ -183,7 +183,8 @@ final class ImportTarget implements AutoCloseable {
         if (!conflicts.isEmpty()) {
             throw new Failure(
                             ErrorCode.COMPARE_FAILED,
-                            "another client wrote " + key(conflicts.get(0)) + " during the import")
+                            "another client wrote " + key(conflicts.getFirst())
+                                    + " during the import")
                     .withNext("stop the clients that write these keys to raftd");
         }
     }

@@ -27,7 +27,7 @@ final class KeyComparison {
     final Set<Long> leases = new HashSet<>();
 
     /**
-     * An export may meet the keys that etcd had before the move. It must write those anew that have
+     * An export may meet the keys that etcd had before the move. It must rewrite those that have
      * changed since, whatever their value, or their revision would go back.
      */
     private final boolean export;

@@ -74,7 +74,7 @@ final class ElectionsHistoryCommand extends Verb implements Callable<Integer> {
                     .filter(change -> span.has(change.timeMs()) && (change.hasLeader() || !json))
                     .toList();
             List<LeaderChange> changes = all.subList(Math.max(0, all.size() - last), all.size());
-            long fromMs = changes.size() < all.size() ? changes.get(0).timeMs() : span.from();
+            long fromMs = changes.size() < all.size() ? changes.getFirst().timeMs() : span.from();
             List<Outage> outages = history.outages().stream()
                     .filter(outage -> outage.timeMs() <= span.to()
                             && (outage.end() == null || outage.end().timeMs() >= fromMs))

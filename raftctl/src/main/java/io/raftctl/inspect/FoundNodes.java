@@ -5,7 +5,7 @@ import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.diagnosis.MemberLookup;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.NodeView;
-import io.raftctl.view.Sighting;
+import io.raftctl.view.ProbeResult;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Status;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The nodes that one round of status requests has found, and where each of them answers. An id
  * alone would not do: while a node is replaced, two can have the same one.
  */
-record FoundNodes(ClusterView view, List<Sighting> sightings) {
+record FoundNodes(ClusterView view, List<ProbeResult> probeResults) {
     private static final int SHOWN_DISK = 8;
 
     /**
@@ -32,20 +32,20 @@ record FoundNodes(ClusterView view, List<Sighting> sightings) {
      * @param named what the user has typed for a node, or null. An address is asked too.
      */
     static FoundNodes poll(ClusterProbe probe, Duration timeout, @Nullable String named) {
-        List<Sighting> sightings = new ArrayList<>(probe.statuses(timeout));
+        List<ProbeResult> probeResults = new ArrayList<>(probe.statuses(timeout));
         String address = named != null && named.contains(":") ? plain(named) : null;
         if (address != null
-                && sightings.stream().noneMatch(at -> HostPort.same(at.address(), address))) {
-            sightings.add(probe.ask(address));
+                && probeResults.stream().noneMatch(at -> HostPort.same(at.address(), address))) {
+            probeResults.add(probe.ask(address));
         }
-        return new FoundNodes(probe.answered(sightings), sightings);
+        return new FoundNodes(probe.answered(probeResults), probeResults);
     }
 
     /** Returns the nodes of these answers, even if all of them are failures. */
-    static FoundNodes of(ClusterProbe probe, List<Sighting> sightings) {
+    static FoundNodes of(ClusterProbe probe, List<ProbeResult> probeResults) {
         return new FoundNodes(
-                ClusterView.of(probe.client().cluster(), sightings, ClusterView.LAG_BY_TIME),
-                sightings);
+                ClusterView.of(probe.client().cluster(), probeResults, ClusterView.LAG_BY_TIME),
+                probeResults);
     }
 
     private static String plain(String address) {
@@ -80,12 +80,12 @@ record FoundNodes(ClusterView view, List<Sighting> sightings) {
 
     /** Returns the address at which the node has answered, or else its stored one. */
     String addressOf(NodeView node) {
-        return answersOf(node).map(Sighting::address).findFirst().orElse(node.address());
+        return answersOf(node).map(ProbeResult::address).findFirst().orElse(node.address());
     }
 
-    private Stream<Sighting> answersOf(NodeView node) {
+    private Stream<ProbeResult> answersOf(NodeView node) {
         Status own = node.status();
-        return sightings.stream()
+        return probeResults.stream()
                 .filter(at -> own != null
                         && at.status() != null
                         && at.status().getDisk().equals(own.getDisk()));

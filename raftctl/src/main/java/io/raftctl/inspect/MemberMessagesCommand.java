@@ -125,7 +125,7 @@ public final class MemberMessagesCommand extends Verb implements Callable<Intege
         long nowMs = globals().machine().currentTimeMillis();
         long wantedFromMs = shown.size() < limit
                 ? span.from()
-                : shown.isEmpty() ? Long.MAX_VALUE : shown.get(0).timeMs();
+                : shown.isEmpty() ? Long.MAX_VALUE : shown.getFirst().timeMs();
         batch.restarted()
                 .forEach(id -> globals()
                         .warn(id + " has restarted; its last messages before that may be missing"));

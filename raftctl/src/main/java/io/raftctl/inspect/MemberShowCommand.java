@@ -51,7 +51,8 @@ public final class MemberShowCommand extends Verb implements Callable<Integer> {
             for (int polls = 1; polls < POLLS && node.view().isReachable(); polls++) {
                 globals().pause(PAUSE);
                 found = FoundNodes.of(
-                        probe, found.sightings().stream().map(probe::askAgain).toList());
+                        probe,
+                        found.probeResults().stream().map(probe::askAgain).toList());
                 node = measure(probe, found, same(node.view(), found), node);
             }
             globals().output().print(new NodeDocument(node, SuggestedCommands.of(globals())));

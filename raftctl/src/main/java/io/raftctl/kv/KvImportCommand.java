@@ -164,7 +164,7 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
                     try {
                         action.accept(batch);
                     } catch (Failure e) {
-                        throw e.code() == ErrorCode.TOO_LARGE ? tooLarge(e, batch.get(0)) : e;
+                        throw e.code() == ErrorCode.TOO_LARGE ? tooLarge(e, batch.getFirst()) : e;
                     }
                     if (file.keys() >= KEYS_FOR_PROGRESS) {
                         progress.show(

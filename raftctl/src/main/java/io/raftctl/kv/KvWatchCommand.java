@@ -146,7 +146,7 @@ final class KvWatchCommand extends Verb implements Callable<Integer> {
 
     private String prefix(List<String> command) {
         if (otherWords.size() > command.size()) {
-            throw Failure.usage("unexpected argument '" + otherWords.get(0) + "'")
+            throw Failure.usage("unexpected argument '" + otherWords.getFirst() + "'")
                     .withNext("give one prefix, and put -- before a command");
         }
         return firstWord == null || otherWords.size() < command.size() ? "" : firstWord;

@@ -50,8 +50,8 @@ public record LockQueue(String name, Place holder, List<Place> waiters) {
         List<LockQueue> locks = new ArrayList<>();
         places.forEach((name, queue) -> {
             queue.sort(Comparator.comparingLong(Place::token));
-            locks.add(
-                    new LockQueue(name, queue.get(0), List.copyOf(queue.subList(1, queue.size()))));
+            locks.add(new LockQueue(
+                    name, queue.getFirst(), List.copyOf(queue.subList(1, queue.size()))));
         });
         return locks;
     }

@@ -64,7 +64,7 @@ final class LockedJob implements AutoCloseable {
         this.times = times;
         this.fenced = fenced;
         this.signals = signals;
-        program = words.get(0);
+        program = words.getFirst();
         command = new ChildCommand(globals, words, times.grace());
         memory = globals.connection().memory();
         client = globals.clients().api(memory);

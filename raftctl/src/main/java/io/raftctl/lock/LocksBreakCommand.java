@@ -73,7 +73,7 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
             if (queue.isEmpty()) {
                 throw LocksCommand.notHeld(name);
             }
-            KeyItem key = queue.get(0);
+            KeyItem key = queue.getFirst();
             LockOwner holder = LockOwner.of(key.value());
             // A holder without a pid is not a raftctl process. Such a client may keep renewing its
             // lease, so a wait for it might never end.

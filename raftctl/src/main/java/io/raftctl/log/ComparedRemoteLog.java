@@ -46,7 +46,7 @@ final class ComparedRemoteLog implements ComparedLog {
     }
 
     private Fingerprint fetch(long index) {
-        LogEntry entry = log.read(index, 1).get(0);
+        LogEntry entry = log.read(index, 1).getFirst();
         return new Fingerprint(entry.term(), entry.crc());
     }
 }

@@ -13,7 +13,7 @@ import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
 import io.raftctl.view.ClusterView;
-import io.raftd.text.Deed;
+import io.raftd.text.ManualAction;
 import io.raftd.text.Step;
 
 import java.nio.file.Path;
@@ -68,7 +68,7 @@ final class LogRebuildCommand extends Verb implements Callable<Integer> {
                 page.line("Dropped the log of " + plan.node()
                         + "; it votes again when it has caught up");
                 String node = String.valueOf(plan.node());
-                Step start = Step.deed(Deed.START, "start raftd", node);
+                Step start = Step.manual(ManualAction.START, "start raftd", node);
                 page.next(commands.address(start.thenRun("wait", "caught-up=" + node)));
             }
         }

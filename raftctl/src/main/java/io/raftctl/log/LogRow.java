@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * An entry as {@code log show} lists it.
  *
  * @param committed whether it is known to be committed, or null for a stopped node
- * @param count how many entries it stands for; more than one only for a run of lease upkeep
+ * @param count how many entries it stands for; more than one only for a run of lease maintenance
  */
 record LogRow(LogEntry entry, @Nullable Boolean committed, long count) {
     LogRow(LogEntry entry, @Nullable Boolean committed) {
@@ -28,7 +28,7 @@ record LogRow(LogEntry entry, @Nullable Boolean committed, long count) {
         return next.entry.index() == entry.index() + count
                 && next.entry.term() == entry.term()
                 && Objects.equals(next.committed, committed)
-                && LeaseUpkeep.matches(next.entry.description());
+                && LeaseMaintenance.matches(next.entry.description());
     }
 
     LogRow extended() {
@@ -87,7 +87,7 @@ record LogRow(LogEntry entry, @Nullable Boolean committed, long count) {
     private String description() {
         return count == 1
                 ? printable(entry.description())
-                : LeaseUpkeep.describe(count) + ", to " + (entry.index() + count - 1);
+                : LeaseMaintenance.describe(count) + ", to " + (entry.index() + count - 1);
     }
 
     private String withAddresses() {

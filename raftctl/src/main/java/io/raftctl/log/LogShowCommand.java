@@ -163,7 +163,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                     || span >= MAX_LOOK_BACK
                     || trial.dropped
                     || trial.waiting.size() == count
-                            && !LeaseUpkeep.matches(
+                            && !LeaseMaintenance.matches(
                                     trial.waiting.element().entry().description())) {
                 return first;
             }
@@ -409,7 +409,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                 ProgressReporter progress = globals().progress()) {
             return new Start(
                     firstSince(time, nowMs, archive.times(begin(), progress::show), begin()),
-                    archive.reach().getLastIndex(),
+                    archive.retained().getLastIndex(),
                     time.timeMs(nowMs));
         }
     }
@@ -418,7 +418,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
     private long showArchived(
             Path directory, long first, LogDecoder decoder, Consumer<LogEntry> show) {
         try (StoppedArchive archive = StoppedArchive.open(directory, globals().delayedProgress())) {
-            long oldest = archive.reach().getFirstIndex();
+            long oldest = archive.retained().getFirstIndex();
             LogDecoder.Past past = archive.past();
             for (long next = Math.max(oldest, first);
                     next < archive.logStart() && next <= end(); ) {
@@ -469,7 +469,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                 return;
             }
             endRun();
-            if (folds && LeaseUpkeep.matches(row.entry().description())) {
+            if (folds && LeaseMaintenance.matches(row.entry().description())) {
                 run = row;
             } else {
                 hold(row);

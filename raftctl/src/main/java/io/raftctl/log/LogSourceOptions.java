@@ -60,7 +60,7 @@ final class LogSourceOptions {
     RemoteLog open(Globals globals) {
         String name = node.name();
         ClusterProbe probe = new ClusterProbe(globals);
-        return new RemoteLog(probe, name == null ? ClusterLog.nodes(view(probe)).get(0) : name);
+        return new RemoteLog(probe, name == null ? ClusterLog.nodes(view(probe)).getFirst() : name);
     }
 
     /** Returns the entries of all nodes, or only those of the node that the user has named. */

@@ -2,7 +2,7 @@ package io.raftctl.log;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.ClusterProbe;
-import io.raftctl.log.LogTail.Line;
+import io.raftctl.log.RecentEntries.Line;
 import io.raftctl.offline.DamageException;
 import io.raftctl.offline.LogDecoder;
 import io.raftctl.offline.LogEntry;
@@ -73,14 +73,14 @@ public final class LogTailReader {
     }
 
     /** Returns the tails by node id. Unreachable nodes and unreadable logs are left out. */
-    public Map<String, LogTail> read(List<NodeView> nodes) {
-        Map<String, LogTail> tails = new HashMap<>();
+    public Map<String, RecentEntries> read(List<NodeView> nodes) {
+        Map<String, RecentEntries> tails = new HashMap<>();
         denial = null;
         for (NodeView node : nodes) {
             Status status = node.status();
             String id = node.id();
             if (status != null && id != null && !tails.containsKey(id)) {
-                LogTail tail = tail(node.address(), status);
+                RecentEntries tail = tail(node.address(), status);
                 if (tail != null) {
                     tails.put(id, tail);
                 }
@@ -95,7 +95,7 @@ public final class LogTailReader {
     }
 
     /** Updates and returns one node's tail. Returns null if the log cannot be read. */
-    private @Nullable LogTail tail(String address, Status status) {
+    private @Nullable RecentEntries tail(String address, Status status) {
         FollowedLog log = known.computeIfAbsent(
                 address, _ -> new FollowedLog(new RemoteLog(probe, address, timeout)));
         List<Line> before = log.lines;
@@ -103,7 +103,7 @@ public final class LogTailReader {
         try {
             log.lines = next(log, before, status);
             long commit = status.getCommitIndex();
-            return new LogTail(
+            return new RecentEntries(
                     commit,
                     log.lines,
                     log.marks.update(log.lines, status.getFirstIndex(), commit, log::at));
@@ -148,7 +148,7 @@ public final class LogTailReader {
     private static List<Line> extend(FollowedLog log, List<Line> before) {
         Line end = end(before);
         List<Line> more = read(log, end.index(), end.sizeBytes());
-        if (more.isEmpty() || more.get(0).crc() != end.crc()) {
+        if (more.isEmpty() || more.getFirst().crc() != end.crc()) {
             return List.of();
         }
         List<Line> lines = new ArrayList<>(before);

@@ -1,6 +1,6 @@
 package io.raftctl.log;
 
-import io.raftctl.log.LogTail.Line;
+import io.raftctl.log.RecentEntries.Line;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -41,14 +41,14 @@ final class TermMarks {
         if (tail.isEmpty()) {
             return List.copyOf(marks.values());
         }
-        marks.tailMap(tail.get(0).index()).clear();
+        marks.tailMap(tail.getFirst().index()).clear();
         tail.forEach(this::add);
         if (pause > 0) {
             pause--;
         } else {
             search(firstIndex, read);
         }
-        return List.copyOf(marks.headMap(tail.get(0).index()).values());
+        return List.copyOf(marks.headMap(tail.getFirst().index()).values());
     }
 
     /** A log that still ends in the same term has replaced none of its entries. */

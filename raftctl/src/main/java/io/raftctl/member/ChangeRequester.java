@@ -74,7 +74,7 @@ public final class ChangeRequester implements Closeable {
         if (seen.clusterId() == null) {
             throw new Failure(
                             ErrorCode.NO_QUORUM,
-                            Assessment.of(seen).reasonTexts().get(0))
+                            Assessment.of(seen).reasonTexts().getFirst())
                     .withNext(Step.run("doctor"));
         }
         return seen;

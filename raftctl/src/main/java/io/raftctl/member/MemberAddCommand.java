@@ -87,7 +87,7 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
             Endpoint address = given != null ? given : knownAddress(changes.view(), id);
             MembersChanged result = sameId.isEmpty()
                     ? addNew(changes, id, address)
-                    : resume(changes, sameId.get(0), address);
+                    : resume(changes, sameId.getFirst(), address);
             String role = staysLearner() ? "learner" : "voter";
             changes.print(new ChangeDescription(id + " is a " + role + " now"), result);
             return 0;

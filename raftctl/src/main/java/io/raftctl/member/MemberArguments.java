@@ -65,10 +65,10 @@ public final class MemberArguments {
         if (found.isEmpty()) {
             checkUnlisted(view, text);
         }
-        if (found.isEmpty() || text.equals(found.get(0).id())) {
+        if (found.isEmpty() || text.equals(found.getFirst().id())) {
             return Name.newBuilder().setNode(text).build();
         }
-        return found.size() == 1 ? exactly(found.get(0)) : byId(found.get(0));
+        return found.size() == 1 ? exactly(found.getFirst()) : byId(found.getFirst());
     }
 
     private static void checkUnlisted(ClusterView view, String text) {

@@ -16,7 +16,7 @@ import io.raftctl.view.Quorum;
 import io.raftd.client.Contact.Obstacle;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Advice;
-import io.raftd.text.Deed;
+import io.raftd.text.ManualAction;
 import io.raftd.text.Step;
 
 import java.util.List;
@@ -103,7 +103,7 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
                     && !node.isReachable()
                     && !MemberLookup.hasLostDisk(view, node)
                     && MemberLookup.newAddress(view, node) == null) {
-                return Step.deed(Deed.START, "start raftd on " + node.name(), node.name())
+                return Step.manual(ManualAction.START, "start raftd on " + node.name(), node.name())
                         .thenRun("wait", "caught-up=" + node.name());
             }
         }

@@ -14,8 +14,8 @@ import io.raftd.protocol.NodeId;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.ChangeMembers.Name;
 import io.raftd.protocol.wire.MembersChanged;
-import io.raftd.text.Deed;
 import io.raftd.text.HostPort;
+import io.raftd.text.ManualAction;
 import io.raftd.text.Step;
 import java.util.List;
 import java.util.Objects;
@@ -207,8 +207,8 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
                 throw e;
             }
             throw e.withNext(
-                    Step.deed(
-                            Deed.START_EMPTY,
+                    Step.manual(
+                            ManualAction.START_EMPTY,
                             "start raftd there " + ProbedNode.howToStart(changes.view()),
                             id),
                     Step.note("if it runs elsewhere:")
@@ -235,7 +235,7 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
                             ? exchange
                             : superseded.isEmpty()
                                     ? admission(changes, joining, sameId)
-                                    : removal(superseded.get(0)));
+                                    : removal(superseded.getFirst()));
             if (joining != null) {
                 plan = estimate(changes, old, successor, superseded).toBuilder()
                         .addAllChecks(plan.getChecksList())

@@ -24,8 +24,8 @@ import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.text.Advice;
 import io.raftd.text.CopyAdvice;
-import io.raftd.text.Deed;
 import io.raftd.text.HostPort;
+import io.raftd.text.ManualAction;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.nio.charset.StandardCharsets;
@@ -111,9 +111,9 @@ record ProbedNode(Endpoint address, Status status) {
                     .withNext("add the address of the right one: " + Phrases.or(addresses));
         }
         if (!globals.format().isJson()) {
-            globals.say(id + " waits to join at " + addresses.get(0));
+            globals.say(id + " waits to join at " + addresses.getFirst());
         }
-        return MemberArguments.address(addresses.get(0));
+        return MemberArguments.address(addresses.getFirst());
     }
 
     private static boolean advertises(String id, Endpoint address, ClusterView view) {
@@ -126,8 +126,8 @@ record ProbedNode(Endpoint address, Status status) {
     private static Step toReach(String id, Endpoint address, ClusterView view) {
         return advertises(id, address, view)
                 ? Step.of("check the network, or restart " + id + " with the right --advertise")
-                : Step.deed(
-                        Deed.START,
+                : Step.manual(
+                        ManualAction.START,
                         "start raftd there; if it is still starting, add --timeout 30s",
                         id);
     }
@@ -232,8 +232,10 @@ record ProbedNode(Endpoint address, Status status) {
         if (isAssumed()) {
             return this;
         }
-        Step advice = Step.deed(
-                Deed.START_EMPTY, "restart " + id() + " " + howToStart(changes.view()), id());
+        Step advice = Step.manual(
+                ManualAction.START_EMPTY,
+                "restart " + id() + " " + howToStart(changes.view()),
+                id());
         String clusterId = MemberArguments.diskId(status.getCluster());
         if (clusterId != null && !clusterId.equals(String.valueOf(changes.view().clusterId()))) {
             throw new Failure(

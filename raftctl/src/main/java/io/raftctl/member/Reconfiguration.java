@@ -134,7 +134,7 @@ final class Reconfiguration {
             return confirmed(kept.stream()
                     .filter(plan -> !plan.getUnchanged())
                     .findFirst()
-                    .orElse(kept.get(0)));
+                    .orElse(kept.getFirst()));
         }
         MembersChanged.Builder plan = changes.estimate(wanted, moves).toBuilder();
         if (!needsPreparation() && (changes.isDryRun() || promoted(view).isEmpty())) {
@@ -231,7 +231,7 @@ final class Reconfiguration {
                 .filter(member -> member.isLearner() && wanted(member) == null)
                 .forEach(learner -> join.step(ChangeRequester.removal(learner)));
         for (MemberInfo voter : promoted(now)) {
-            NodeView old = now.allCalled(voter.getNode()).get(0);
+            NodeView old = now.allCalled(voter.getNode()).getFirst();
             ChangeMembers.Builder promotion = ChangeMembers.newBuilder();
             if (old.isVoter()) {
                 promotion
@@ -250,7 +250,7 @@ final class Reconfiguration {
                 .forEach(voter -> retire(join, voter));
         moves.stream().filter(move -> !move.answers()).forEach(move -> join.step(request(move)));
         // A learner stays one, so this only fetches the members from the leader.
-        return confirmed(join.step(demotion(learners().get(0))));
+        return confirmed(join.step(demotion(learners().getFirst())));
     }
 
     private void retire(JoinProcedure join, NodeView voter) {

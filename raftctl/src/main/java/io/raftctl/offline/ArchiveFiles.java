@@ -32,13 +32,13 @@ class ArchiveFiles implements ArchiveSource {
     }
 
     @Override
-    public ArchiveListed reach() {
-        Archive.Reach reach =
-                StoppedDirectory.translated(directory, () -> archive.reach(lastIndex));
+    public ArchiveListed retained() {
+        Archive.Retained retained =
+                StoppedDirectory.translated(directory, () -> archive.retained(lastIndex));
         ArchiveListed.Builder listed = ArchiveListed.newBuilder()
-                .setFirstIndex(reach.firstIndex())
-                .setLastIndex(reach.lastIndex());
-        for (Archive.Base base : reach.bases()) {
+                .setFirstIndex(retained.firstIndex())
+                .setLastIndex(retained.lastIndex());
+        for (Archive.Base base : retained.bases()) {
             listed.addBasesBuilder()
                     .setIndex(base.index())
                     .setTerm(base.term())

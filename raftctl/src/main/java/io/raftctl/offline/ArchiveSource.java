@@ -8,7 +8,7 @@ public interface ArchiveSource {
     String node();
 
     /** Returns how far the node's files reach. */
-    ArchiveListed reach();
+    ArchiveListed retained();
 
     /** Reads part of the snapshot at {@code index}. The result is empty at the end of the file. */
     byte[] snapshot(long index, long offset);

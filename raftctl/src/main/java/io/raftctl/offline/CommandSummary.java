@@ -130,7 +130,7 @@ final class CommandSummary {
                 branch.stream().flatMap(CommandSummary::ungrouped).toList();
         return ops.isEmpty()
                 ? "nothing"
-                : operation(ops.get(0))
+                : operation(ops.getFirst())
                         + (ops.size() == 1 ? "" : " and " + (ops.size() - 1) + " more");
     }
 
@@ -193,7 +193,9 @@ final class CommandSummary {
         return (b.isImport() ? "import" : "restore") + ", batch " + b.number() + ": "
                 + (b.leases().isEmpty() ? "" : Phrases.count(b.leases().size(), "lease") + ", ")
                 + Phrases.count(b.pairs().size(), "key")
-                + (b.pairs().isEmpty() ? "" : ", from " + text(b.pairs().get(0).key()));
+                + (b.pairs().isEmpty()
+                        ? ""
+                        : ", from " + text(b.pairs().getFirst().key()));
     }
 
     private static String text(byte[] key) {

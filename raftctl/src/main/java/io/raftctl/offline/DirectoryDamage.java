@@ -14,7 +14,7 @@ final class DirectoryDamage {
     /** Builds the error. There must be at least one defect. */
     static DamageException of(Path directory, @Nullable String node, List<Defect> defects) {
 
-        Defect.InRecord record = defects.get(0).inRecord();
+        Defect.InRecord record = defects.getFirst().inRecord();
         String message = "the data directory " + directory + " is damaged";
         if (node != null && record != null) {
             message = "the log of " + node + " is damaged at index " + record.index();

@@ -119,8 +119,8 @@ public final class LogDecoder {
         for (long low = 1; low < first.index(); ) {
             long middle = low + (first.index() - low) / 2;
             List<Entry> page = page(past, middle, 1);
-            if (!page.isEmpty() && page.get(0).term() == entry.term()) {
-                first = page.get(0);
+            if (!page.isEmpty() && page.getFirst().term() == entry.term()) {
+                first = page.getFirst();
             } else {
                 low = middle + 1;
             }

@@ -43,7 +43,8 @@ public final class LogTimes {
             List<ArchiveListed.ClockRun> listed,
             Progress progress) {
         this.records = records;
-        firstIndex = listed.isEmpty() ? first : Math.max(first, listed.get(0).getFirstIndex());
+        firstIndex =
+                listed.isEmpty() ? first : Math.max(first, listed.getFirst().getFirstIndex());
         ClockRuns all = continuing(listed);
         long start = Math.max(firstIndex, all.lastIndex() + 1);
         for (long next = start; next <= last; next = all.lastIndex() + 1) {
@@ -119,6 +120,6 @@ public final class LogTimes {
     }
 
     private Entry entry(long index) {
-        return RecordDecoder.entries(records.read(index, 1), index).get(0);
+        return RecordDecoder.entries(records.read(index, 1), index).getFirst();
     }
 }

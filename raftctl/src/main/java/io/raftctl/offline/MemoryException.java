@@ -20,7 +20,7 @@ public final class MemoryException extends CodedException {
                 "give it a node's heap, such as RAFTCTL_JAVA_OPTS=-Xmx2g");
     }
 
-    static MemoryException noRoom(long neededBytes, MemoryRoom.Limit limit) {
+    static MemoryException noSpace(long neededBytes, MemoryLimits.Limit limit) {
         return new MemoryException(
                 ErrorCode.REFUSED,
                 "the replay needs about " + Phrases.size(neededBytes) + " more memory, but "

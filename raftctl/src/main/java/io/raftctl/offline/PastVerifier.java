@@ -55,7 +55,7 @@ public final class PastVerifier {
             new PastVerifier(
                             new ArchiveFiles(directory, files, node, checked.lastIndex()), progress)
                     .verify(
-                            checked.segments().get(0).firstIndex(),
+                            checked.segments().getFirst().firstIndex(),
                             snapshot -> !stored.contains(file(snapshot)));
         } catch (IOException e) {
             throw StoppedDirectory.failed(directory, e);
@@ -63,17 +63,17 @@ public final class PastVerifier {
     }
 
     private void verify(long logStart, Predicate<SnapshotInfo> wanted) {
-        ArchiveListed reach = source.reach();
-        List<SnapshotInfo> bases = reach.getBasesList();
+        ArchiveListed retained = source.retained();
+        List<SnapshotInfo> bases = retained.getBasesList();
         for (SnapshotInfo base : bases) {
             if (base.getIndex() > 0 && wanted.test(base)) {
                 verify(base, base.equals(bases.getLast()));
             }
         }
         // The first entry of the live log is read too, because it must continue the archive.
-        long last = Math.min(logStart, reach.getLastIndex());
-        if (reach.getFirstIndex() < logStart) {
-            verifyEntries(reach.getFirstIndex(), last);
+        long last = Math.min(logStart, retained.getLastIndex());
+        if (retained.getFirstIndex() < logStart) {
+            verifyEntries(retained.getFirstIndex(), last);
         }
     }
 
@@ -103,7 +103,8 @@ public final class PastVerifier {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (CodedException e) {
-            if (e.code() != ErrorCode.NOT_FOUND || source.reach().getBasesList().contains(base)) {
+            if (e.code() != ErrorCode.NOT_FOUND
+                    || source.retained().getBasesList().contains(base)) {
                 throw e;
             }
         }
@@ -125,7 +126,7 @@ public final class PastVerifier {
                 meter.accept(entry.length());
             }
             before = page.isEmpty() ? null : before;
-            next = before == null ? source.reach().getFirstIndex() : before.index() + 1;
+            next = before == null ? source.retained().getFirstIndex() : before.index() + 1;
         }
     }
 
@@ -134,7 +135,7 @@ public final class PastVerifier {
         try {
             return RecordDecoder.entries(source.records(from), from);
         } catch (CodedException e) {
-            if (e.code() == ErrorCode.NOT_FOUND && source.reach().getFirstIndex() > from) {
+            if (e.code() == ErrorCode.NOT_FOUND && source.retained().getFirstIndex() > from) {
                 return List.of();
             }
             if (e.code() != ErrorCode.CORRUPT) {
@@ -144,7 +145,7 @@ public final class PastVerifier {
             throw damagedArchive(
                     e.details().isEmpty()
                             ? String.valueOf(e.getMessage())
-                            : e.details().get(0));
+                            : e.details().getFirst());
         }
     }
 

@@ -35,7 +35,7 @@ public final class Replay {
 
     private final ArchiveSource source;
     private final UUID cluster;
-    private final MemoryRoom room;
+    private final MemoryLimits space;
     private StateMachine store = new KeyValueStore();
 
     /** The last entry applied, or null before the first. */
@@ -50,11 +50,11 @@ public final class Replay {
 
     /** Starts from the empty state of a cluster. */
     public Replay(ArchiveSource source, UUID cluster) {
-        this(source, cluster, MemoryRoom.LOCAL);
+        this(source, cluster, MemoryLimits.LOCAL);
     }
 
-    Replay(ArchiveSource source, UUID cluster, MemoryRoom room) {
-        this.room = room;
+    Replay(ArchiveSource source, UUID cluster, MemoryLimits space) {
+        this.space = space;
         this.source = source;
         this.cluster = cluster;
     }
@@ -64,11 +64,11 @@ public final class Replay {
         if (base.getIndex() == 0) {
             return;
         }
-        room.checkForSnapshot(base.getBytes());
+        space.checkForSnapshot(base.getBytes());
         String name = "the snapshot of " + source.node() + " at index " + base.getIndex();
         try {
             SnapshotReader reader = SnapshotPages.open(source, base, bytes -> {
-                room.checkForGrowth();
+                space.checkForGrowth();
                 progress.accept(bytes);
             });
             store = reader.load(store);
@@ -89,7 +89,7 @@ public final class Replay {
     /** Applies the entries up to {@code lastIndex}. {@code progress} gets the index reached. */
     public void advance(long lastIndex, LongConsumer progress) {
         while (index() < lastIndex) {
-            room.checkForGrowth();
+            space.checkForGrowth();
             for (Entry entry : RecordDecoder.entries(source.records(index() + 1), index() + 1)) {
                 if (entry.index() > lastIndex) {
                     return;
@@ -113,7 +113,7 @@ public final class Replay {
 
     /** Applies the records that follow {@link #index}, until the store reaches a revision. */
     public void applyUntil(long revision, byte[] records) {
-        checkRoom();
+        checkSpace();
         for (Entry entry : RecordDecoder.entries(records, index() + 1)) {
             if (revision() >= revision) {
                 return;
@@ -126,8 +126,8 @@ public final class Replay {
         return (StoreReader) store.query(StoreReader.QUERY);
     }
 
-    void checkRoom() {
-        room.checkForGrowth();
+    void checkSpace() {
+        space.checkForGrowth();
     }
 
     void apply(Entry entry) {

@@ -3,7 +3,7 @@ package io.raftctl.offline;
 import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.UnsafeByteOperations;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Command;
@@ -51,7 +51,7 @@ public final class ReplayedChanges {
 
     /** Applies the records that follow {@link #index}. */
     public void apply(byte[] records) {
-        replay.checkRoom();
+        replay.checkSpace();
         RecordDecoder.entries(records, index() + 1).forEach(this::apply);
     }
 
@@ -90,9 +90,9 @@ public final class ReplayedChanges {
             return command instanceof RestoreStep.Commit ? keys : null;
         }
         List<Operation> operations = store.keepsHistory() ? List.of() : Operation.of(command);
-        return operations.isEmpty() || !keys.contains(operations.get(0).key())
+        return operations.isEmpty() || !keys.contains(operations.getFirst().key())
                 ? null
-                : KeyRange.of(operations.get(0).key());
+                : KeyRange.of(operations.getFirst().key());
     }
 
     /** Passes on the changes from a revision on. Returns false if the history has dropped some. */
@@ -105,7 +105,7 @@ public final class ReplayedChanges {
             return false;
         }
         ChangeCursor cursor = store.changes(revision, 0, keys);
-        while (cursor.advance(new Quota(Long.MAX_VALUE))) {
+        while (cursor.advance(new WorkBudget(Long.MAX_VALUE))) {
             if (cursor.isIn(keys)) {
                 Change change = cursor.change();
                 tell(change.key(), change.previous(), change.item(), index);

@@ -19,7 +19,7 @@ public final class StartRevision {
     /** Many JSON parsers round the numbers from here on. */
     public static final long LIMIT = 1L << 53;
 
-    /** A later time counts as this one, in the year 2191, which leaves room below the limit. */
+    /** A later time counts as this one, in the year 2191, which leaves space below the limit. */
     private static final long LATEST_MS = 7_000_000_000_000L;
 
     private StartRevision() {}

@@ -88,18 +88,18 @@ public final class StoppedArchive extends ArchiveFiles implements Closeable {
     }
 
     public LogDecoder.Past past() {
-        ArchiveListed reach = reach();
+        ArchiveListed retained = retained();
         return new KeptPast() {
             @Override
             public byte[] records(long from, int maxBytes) {
-                return from < reach.getFirstIndex()
+                return from < retained.getFirstIndex()
                         ? new byte[0]
                         : StoppedArchive.this.records(from, maxBytes);
             }
 
             @Override
             protected List<SnapshotInfo> bases() {
-                return reach.getBasesList();
+                return retained.getBasesList();
             }
 
             @Override
@@ -111,11 +111,11 @@ public final class StoppedArchive extends ArchiveFiles implements Closeable {
 
     /** Reads the times of all committed entries from index {@code from} on. */
     public LogTimes times(long from, LogTimes.Progress progress) {
-        ArchiveListed reach = reach();
+        ArchiveListed retained = retained();
         return new LogTimes(
                 this::records,
-                Math.max(from, reach.getFirstIndex()),
-                reach.getLastIndex(),
+                Math.max(from, retained.getFirstIndex()),
+                retained.getLastIndex(),
                 List.of(),
                 progress);
     }

@@ -13,7 +13,7 @@ public final class StepJson {
     public static void write(Json json, Step step) {
         json.put("kind", word(step.kind()))
                 .put("text", step.toString())
-                .put("deed", step.deed() == null ? null : word(step.deed()))
+                .put("deed", step.manualAction() == null ? null : word(step.manualAction()))
                 .strings("nodes", step.nodes())
                 .strings("arguments", step.isRunnable() ? step.arguments() : List.of());
     }

@@ -67,19 +67,19 @@ final class Table<T> {
 
     private List<?> cut(List<?> line, T row) {
         int last = widths.length - 1;
-        int room = lineWidth.applyAsInt(row);
+        int space = lineWidth.applyAsInt(row);
         for (int c = 0; c < last; c++) {
-            room -= widths[c] + GAP;
+            space -= widths[c] + GAP;
         }
-        room = Math.max(MIN_CUT_WIDTH, room);
+        space = Math.max(MIN_CUT_WIDTH, space);
         if (last < 0
-                || widths[last] <= room
+                || widths[last] <= space
                 || !(line.get(last) instanceof String cell)
-                || DisplayWidth.of(cell) <= room) {
+                || DisplayWidth.of(cell) <= space) {
             return line;
         }
         List<Object> cut = new ArrayList<>(line);
-        cut.set(last, DisplayWidth.prefix(cell, room - 3) + "...");
+        cut.set(last, DisplayWidth.prefix(cell, space - 3) + "...");
         return cut;
     }
 

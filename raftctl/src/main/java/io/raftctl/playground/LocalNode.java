@@ -84,7 +84,7 @@ public final class LocalNode {
     /** Returns the process id, or null if the node is stopped. */
     public @Nullable Long pid() {
         List<Long> pids = Host.LOCAL.processesWith("--data", dataDir().toString());
-        return pids.isEmpty() ? null : pids.get(0);
+        return pids.isEmpty() ? null : pids.getFirst();
     }
 
     public State state() {
@@ -127,7 +127,7 @@ public final class LocalNode {
                             new ProcessBuilder(logger)
                                     .redirectOutput(Redirect.DISCARD)
                                     .redirectError(Redirect.DISCARD)))
-                    .get(0);
+                    .getFirst();
         } catch (IOException e) {
             throw PlaygroundException.failed("cannot start " + id, e);
         }

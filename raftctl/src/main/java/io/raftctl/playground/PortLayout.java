@@ -66,7 +66,7 @@ record PortLayout(List<Integer> ports) {
     /** Returns the ports as "7001 to 7003", or as a list if they are not a range. */
     @Override
     public String toString() {
-        int first = ports.get(0);
+        int first = ports.getFirst();
         int last = first + ports.size() - 1;
         boolean range = ports.size() > 2
                 && ports.equals(IntStream.rangeClosed(first, last).boxed().toList());

@@ -43,7 +43,7 @@ public record RequestedLayout(int nodes, @Nullable Integer basePort) {
     PlaygroundException mismatch(Path dir, PortLayout layout, String detail) {
         int count = layout.ports().size();
         String problem = count == nodes
-                ? " starts at port " + layout.ports().get(0) + ", not " + basePort
+                ? " starts at port " + layout.ports().getFirst() + ", not " + basePort
                 : " has " + Phrases.count(count, "node") + ", not " + nodes;
         String option = count == nodes ? "--base-port" : "--nodes";
         return new PlaygroundException(

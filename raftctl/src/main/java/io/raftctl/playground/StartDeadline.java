@@ -53,7 +53,7 @@ final class StartDeadline {
     private static long bytesRead(Process process) {
         try {
             String first = Files.readAllLines(Path.of("/proc/" + process.pid() + "/io"))
-                    .get(0);
+                    .getFirst();
             return Long.parseLong(first.substring(first.indexOf(' ') + 1));
         } catch (IOException unknown) {
             return 0;

@@ -82,7 +82,7 @@ final class UpOptions {
         Playground playground = directory.open();
         String status = isReachedByDefault(globals, playground)
                 ? "raftctl status"
-                : "raftctl -e " + playground.nodes().get(0).address() + " status";
+                : "raftctl -e " + playground.nodes().getFirst().address() + " status";
         String certificate = tlsOption(globals, playground);
         if (certificate != null) {
             status += " --tls " + ShellWord.of(certificate);

@@ -57,12 +57,12 @@ public final class ChildCommand {
         this.words = List.copyOf(words);
         this.grace = grace;
         environment = CallerEnvironment.of(globals);
-        checkProgram(words.get(0));
+        checkProgram(words.getFirst());
         List<String> lacking = Host.LOCAL.lacksForGuard();
         if (!lacking.isEmpty()) {
             throw new Failure(
                             ErrorCode.FAILED,
-                            "cannot run '" + words.get(0) + "': this machine lacks "
+                            "cannot run '" + words.getFirst() + "': this machine lacks "
                                     + Phrases.and(lacking))
                     .withDetails(List.of("raftctl could not stop all of the command's processes"))
                     .withNext(
@@ -84,7 +84,7 @@ public final class ChildCommand {
                     .withExit(CommandExit.NO_SUCH_COMMAND);
         }
         if (files.stream().noneMatch(file -> file.isFile() && file.canExecute())) {
-            File file = files.get(0);
+            File file = files.getFirst();
             throw new Failure(ErrorCode.FAILED, "'" + file + "' is not an executable file")
                     .withNext(file.isFile() ? "chmod +x " + ShellWord.of(file) : "name a program")
                     .withExit(CommandExit.CANNOT_EXECUTE);
@@ -137,7 +137,7 @@ public final class ChildCommand {
             }
             return run.await(process, signals);
         } catch (IOException e) {
-            throw new Failure(ErrorCode.FAILED, "cannot run '" + words.get(0) + "'")
+            throw new Failure(ErrorCode.FAILED, "cannot run '" + words.getFirst() + "'")
                     .withDetails(List.of(String.valueOf(e.getMessage())))
                     .withNext("check that it runs by itself")
                     .withExit(CommandExit.CANNOT_EXECUTE);

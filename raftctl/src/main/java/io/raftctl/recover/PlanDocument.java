@@ -94,7 +94,8 @@ record PlanDocument(RecoveryPlan plan, String cluster, Path file) implements Doc
                     + ahead.last().term() + ", but is not a member");
         }
         reasons.addAll(plan.chosen().damage());
-        page.line("May lose  newer writes" + (withoutChosen ? " that " : ": ") + reasons.get(0));
+        page.line(
+                "May lose  newer writes" + (withoutChosen ? " that " : ": ") + reasons.getFirst());
         reasons.stream().skip(1).forEach(reason -> page.line("          " + reason));
     }
 

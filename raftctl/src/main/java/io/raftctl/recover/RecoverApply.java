@@ -236,7 +236,7 @@ final class RecoverApply implements AutoCloseable {
                 && !found.damage().isEmpty()) {
             throw new DamageException(
                     dataDir + " was damaged after the survey",
-                    List.of(found.damage().get(0).toString()),
+                    List.of(found.damage().getFirst().toString()),
                     "survey and plan again");
         }
         return found;

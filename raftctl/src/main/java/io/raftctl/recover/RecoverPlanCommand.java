@@ -107,7 +107,7 @@ final class RecoverPlanCommand extends Verb implements Callable<Integer>, Parser
             throw Failure.usage("more than one plan file is named: " + Phrases.and(named))
                     .withNext("give one --plan; use -o only for table, wide, json or jsonl");
         }
-        return named.get(0);
+        return named.getFirst();
     }
 
     private List<Survivor> surveys() {

@@ -158,7 +158,7 @@ record RecoveryPlan(
                     .toList();
             throw new Failure(
                             ErrorCode.REFUSED,
-                            halves.get(0).share("voter") + "intact, which is a quorum")
+                            halves.getFirst().share("voter") + "intact, which is a quorum")
                     .withNext("start " + Phrases.and(intact) + ", do not recover");
         }
     }

@@ -33,7 +33,7 @@ final class NodeCommand {
             process = UnguardedCommand.start(globals, words);
         } catch (IOException e) {
             throw new Failure(
-                    ErrorCode.FAILED, "cannot run '" + words.get(0) + "': " + e.getMessage());
+                    ErrorCode.FAILED, "cannot run '" + words.getFirst() + "': " + e.getMessage());
         }
     }
 

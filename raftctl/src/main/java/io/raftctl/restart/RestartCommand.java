@@ -20,7 +20,7 @@ import io.raftctl.output.TextPage;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.NodeView;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.text.Deed;
+import io.raftd.text.ManualAction;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.text.TypedText;
@@ -100,8 +100,8 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         List<String> typed = globals().invocation().arguments();
-        if (!typed.contains("--") && words.size() == 1 && !words.get(0).contains("/")) {
-            throw notForOneNode(words.get(0));
+        if (!typed.contains("--") && words.size() == 1 && !words.getFirst().contains("/")) {
+            throw notForOneNode(words.getFirst());
         }
         if (typed.indexOf("--") != typed.size() - words.size() - 1) {
             throw Failure.usage("cannot tell where the command begins")
@@ -171,8 +171,8 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
                         down.isEmpty()
                                 ? List.of(Step.run("doctor"))
                                 : List.of(
-                                        Step.deed(
-                                                Deed.START,
+                                        Step.manual(
+                                                ManualAction.START,
                                                 "start " + Phrases.and(down) + ", or add --skip "
                                                         + String.join(",", down),
                                                 down),

@@ -13,7 +13,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which member is next, and whether the cluster can lose it. The order is worked out anew
+ * Decides which member is next, and whether the cluster can lose it. The order is worked out again
  * from each view, because the leader can change at any time. Members are known by their disk ids.
  */
 final class RestartPlan {
@@ -112,9 +112,9 @@ final class RestartPlan {
         if (order.isEmpty()) {
             return null;
         }
-        String obstacle = new StopCheck(view, order.get(0)).obstacle();
+        String obstacle = new StopCheck(view, order.getFirst()).obstacle();
         return obstacle == null
                 ? null
-                : "the cluster cannot lose " + order.get(0).name() + ": " + obstacle;
+                : "the cluster cannot lose " + order.getFirst().name() + ": " + obstacle;
     }
 }

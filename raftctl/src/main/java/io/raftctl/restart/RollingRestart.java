@@ -109,9 +109,9 @@ final class RollingRestart {
             if (order.isEmpty()) {
                 return;
             }
-            NodeView node = order.get(0);
+            NodeView node = order.getFirst();
             if (node.equals(view.leaderNode())) {
-                handOver(node, lock, patience);
+                transferLeadership(node, lock, patience);
                 formerLeader = node.name();
             } else {
                 RestartedNode restarted = restart(
@@ -155,7 +155,7 @@ final class RollingRestart {
         }
     }
 
-    private void handOver(NodeView node, @Nullable RestartLock lock, Duration patience) {
+    private void transferLeadership(NodeView node, @Nullable RestartLock lock, Duration patience) {
         if (lock != null) {
             lock.confirm();
         }

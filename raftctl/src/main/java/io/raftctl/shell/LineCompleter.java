@@ -14,7 +14,7 @@ record LineCompleter(ShellSession session) implements Completer {
             return;
         }
         List<String> words = before.words();
-        boolean hasProgramName = words.size() > 1 && words.get(0).equals("raftctl");
+        boolean hasProgramName = words.size() > 1 && words.getFirst().equals("raftctl");
         words = words.subList(hasProgramName ? 1 : 0, words.size());
         List<String> done = words.subList(0, words.size() - 1);
         for (Suggestion suggestion : session.complete(done, before.word())) {

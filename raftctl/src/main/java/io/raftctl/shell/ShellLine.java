@@ -19,18 +19,19 @@ record ShellLine(List<String> words, @Nullable Failure error) {
 
     static ShellLine of(LineJoiner.Line line) {
         List<String> words = line.words();
-        if (!words.isEmpty() && words.get(0).equalsIgnoreCase("raftctl")) {
+        if (!words.isEmpty() && words.getFirst().equalsIgnoreCase("raftctl")) {
             words = words.subList(1, words.size());
         }
         Failure error = line.error();
         if (error == null
                 && words.size() > 1
-                && EXITS.contains(words.get(0).toLowerCase(Locale.ROOT))) {
-            error = Failure.usage(words.get(0) + " takes no arguments; its exit code is always 0")
-                    .withNext(words.get(0));
+                && EXITS.contains(words.getFirst().toLowerCase(Locale.ROOT))) {
+            error = Failure.usage(
+                            words.getFirst() + " takes no arguments; its exit code is always 0")
+                    .withNext(words.getFirst());
         }
         // Only the first word is checked, because a key or a value may contain a no-break space.
-        if (error == null && !words.isEmpty() && words.get(0).contains("\u00a0")) {
+        if (error == null && !words.isEmpty() && words.getFirst().contains("\u00a0")) {
             error = Failure.usage("the line has no-break spaces (U+00A0) between its words")
                     .withNext("replace them with ordinary spaces");
         }
@@ -44,6 +45,6 @@ record ShellLine(List<String> words, @Nullable Failure error) {
     boolean isExit() {
         return error == null
                 && words.size() == 1
-                && EXITS.contains(words.get(0).toLowerCase(Locale.ROOT));
+                && EXITS.contains(words.getFirst().toLowerCase(Locale.ROOT));
     }
 }

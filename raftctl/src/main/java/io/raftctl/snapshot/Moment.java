@@ -74,12 +74,12 @@ final class Moment {
     /**
      * Returns the index of the last entry up to this moment.
      *
-     * @param node the node that reaches back furthest, whose reach is {@code reach}
+     * @param node the node that reaches back furthest, whose reach is {@code retained}
      * @param lastIndex the newest committed entry
      */
-    long index(String node, ArchiveListed reach, long lastIndex, Supplier<LogTimes> times) {
+    long index(String node, ArchiveListed retained, long lastIndex, Supplier<LogTimes> times) {
         if (at != null) {
-            return indexAt(node, reach, lastIndex, times.get());
+            return indexAt(node, retained, lastIndex, times.get());
         }
         if (before != null && before - 1 > lastIndex) {
             throw new Failure(
@@ -92,18 +92,18 @@ final class Moment {
         return before == null ? lastIndex : before - 1;
     }
 
-    private long indexAt(String node, ArchiveListed reach, long lastIndex, LogTimes times) {
+    private long indexAt(String node, ArchiveListed retained, long lastIndex, LogTimes times) {
         SortedSet<Long> places = times.firstAfter(atMs);
         if (places.size() > 1) {
             throw ambiguous(places, lastIndex, times);
         }
         long index = places.first() - 1;
-        SnapshotInfo base = PastState.base(reach, index);
+        SnapshotInfo base = PastState.base(retained, index);
         // Of an entry before those that were searched, only a snapshot can tell the time.
         boolean known = index >= times.firstIndex()
                 || base != null && base.getIndex() == index && base.getWallTimeMs() <= atMs;
         if (base == null || !known) {
-            throw PastState.outOfReach(clock(atMs), node, reach);
+            throw PastState.outOfReach(clock(atMs), node, retained);
         }
         return Math.min(index, lastIndex);
     }

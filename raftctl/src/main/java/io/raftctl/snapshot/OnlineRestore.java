@@ -102,7 +102,7 @@ final class OnlineRestore {
         if (cluster == null) {
             throw new Failure(
                             ErrorCode.NO_QUORUM,
-                            Assessment.of(view).reasonTexts().get(0))
+                            Assessment.of(view).reasonTexts().getFirst())
                     .withNext(Step.run("doctor"));
         }
         Scan any = Scan.newBuilder().setLimit(1).build();

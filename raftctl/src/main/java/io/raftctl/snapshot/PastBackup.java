@@ -46,23 +46,23 @@ record PastBackup(
     void fromStopped(Path directory) {
         try (StoppedArchive source =
                 StoppedArchive.withWholeLog(directory, globals.delayedProgress())) {
-            ArchiveListed reach = source.reach();
+            ArchiveListed retained = source.retained();
             DamageException damage = source.damage();
             if (damage != null && !moment.isPast()) {
                 throw Failure.of(damage)
                         .withNext(
                                 "save from another node",
                                 "or, for the intact part only, add --before "
-                                        + (reach.getLastIndex() + 1));
+                                        + (retained.getLastIndex() + 1));
             }
             moment.setNow(globals, System.currentTimeMillis());
-            long index = moment.index(source.node(), reach, reach.getLastIndex(), () -> {
+            long index = moment.index(source.node(), retained, retained.getLastIndex(), () -> {
                 try (ProgressReporter progress = globals.progress()) {
                     return source.times(1, progress::show);
                 }
             });
             save(() -> PastState.replay(globals, source, source.cluster(), index));
-            if (index == reach.getLastIndex() && damage != null) {
+            if (index == retained.getLastIndex() && damage != null) {
                 globals.warn(damage.getMessage() + "; the backup has only the intact part");
             }
         }
@@ -112,7 +112,7 @@ record PastBackup(
     void fromRunning(
             ClusterProbe probe, List<String> nodes, long commit, TransferDeadline deadline) {
         ClusterLog log = reaching(commit, probe, nodes, deadline);
-        ClusterLog.Reach furthest = PastState.furthest(log);
+        ClusterLog.Retained furthest = PastState.furthest(log);
         long index = moment.index(furthest.node(), furthest.listed(), log.lastIndex(), () -> {
             try (ProgressReporter progress = globals.progress()) {
                 return new LogTimes(
@@ -140,7 +140,8 @@ record PastBackup(
             }
             known = log.lastIndex();
             deadline.awaitRetry(new Failure(
-                    ErrorCode.WAIT_TIMED_OUT, nodes.get(0) + " has not stored entry " + commit));
+                    ErrorCode.WAIT_TIMED_OUT,
+                    nodes.getFirst() + " has not stored entry " + commit));
         }
     }
 

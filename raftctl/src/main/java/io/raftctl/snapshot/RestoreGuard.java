@@ -47,7 +47,7 @@ record RestoreGuard(String file, Contents backup, boolean force) {
         }
         if (!reasons.isEmpty()) {
             next.add(Step.note("to restore anyway, add --force"));
-            throw new Failure(ErrorCode.REFUSED, reasons.get(0))
+            throw new Failure(ErrorCode.REFUSED, reasons.getFirst())
                     .withDetails(reasons.subList(1, reasons.size()))
                     .withNext(next);
         }

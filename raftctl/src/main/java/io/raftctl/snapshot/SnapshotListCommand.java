@@ -130,8 +130,8 @@ final class SnapshotListCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    private static @Nullable SnapshotInfo earliest(@Nullable ArchiveListed reach) {
-        return reach == null || reach.getBasesCount() == 0 ? null : reach.getBases(0);
+    private static @Nullable SnapshotInfo earliest(@Nullable ArchiveListed retained) {
+        return retained == null || retained.getBasesCount() == 0 ? null : retained.getBases(0);
     }
 
     /** A node without a snapshot has no row, but it reaches back to its first entry. */
@@ -155,7 +155,7 @@ final class SnapshotListCommand extends Verb implements Callable<Integer> {
                 if (each.isReachable()) {
                     RemoteSnapshots snapshots = new RemoteSnapshots(
                             probe, each.name(), new TransferDeadline(globals(), timeout, timeout));
-                    SnapshotInfo earliest = earliest(new RemoteArchive(snapshots).reach());
+                    SnapshotInfo earliest = earliest(new RemoteArchive(snapshots).retained());
                     List<Row> rows = snapshots.list().stream()
                             .map(info -> new Row(
                                     SnapshotRow.of(each.name(), info, snapshots.file()), earliest))
@@ -172,7 +172,7 @@ final class SnapshotListCommand extends Verb implements Callable<Integer> {
 
     private @Nullable SnapshotInfo earliestStopped(Path from) {
         try (StoppedArchive archive = StoppedArchive.open(from, globals().delayedProgress())) {
-            return earliest(archive.reach());
+            return earliest(archive.retained());
         }
     }
 

@@ -199,7 +199,7 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                     : SnapshotNodeSelector.commit(view);
             if (moment.isPast()) {
                 moment.setNow(globals(), ClusterLog.nowMs(view));
-                past.fromRunning(probe, names, minIndex.applyAsLong(names.get(0)), deadline);
+                past.fromRunning(probe, names, minIndex.applyAsLong(names.getFirst()), deadline);
                 return 0;
             }
             if (dryRun) {

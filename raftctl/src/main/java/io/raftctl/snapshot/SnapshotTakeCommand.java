@@ -73,7 +73,7 @@ final class SnapshotTakeCommand extends Verb implements Callable<Integer> {
             if (nodes.isEmpty()) {
                 throw new Failure(
                                 ErrorCode.NO_QUORUM,
-                                Assessment.of(view).reasonTexts().get(0))
+                                Assessment.of(view).reasonTexts().getFirst())
                         .withNext(Step.run("doctor"));
             }
             if (dryRun) {
@@ -85,7 +85,7 @@ final class SnapshotTakeCommand extends Verb implements Callable<Integer> {
                 listing.reserve("NODE", NameColumn.of(nodes.stream().map(NodeView::name)));
                 takeAll(probe, view, listing);
             } else {
-                take(probe, nodes.get(0), listing);
+                take(probe, nodes.getFirst(), listing);
                 end(listing);
             }
             return 0;

@@ -75,7 +75,12 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout, maxLag)) {
             ClusterView view = local
                     ? ClusterView.ofNode(
-                            probe.ask(globals().connection().endpoints().get(0).toString()), maxLag)
+                            probe.ask(globals()
+                                    .connection()
+                                    .endpoints()
+                                    .getFirst()
+                                    .toString()),
+                            maxLag)
                     : probe.view(Inquiry.HEALTH);
             if (nagios) {
                 globals().output().print(nagiosLine(view), json -> jsonFields(json, view));

@@ -167,7 +167,7 @@ public record CaDirectory(Path path, int days) {
     CertificateClaims claims(String name) throws IOException {
         return CertificateClaims.of(Pem.read(holder(name).resolve(TlsFiles.CERTIFICATE))
                 .certificates()
-                .get(0));
+                .getFirst());
     }
 
     Map<String, Endpoint> nodes() throws IOException {
@@ -297,7 +297,7 @@ public record CaDirectory(Path path, int days) {
             }
         }
         if (unreadable.size() == trusted.size()) {
-            throw unreadable.get(0);
+            throw unreadable.getFirst();
         }
         throw new Failure(
                         ErrorCode.CORRUPT,

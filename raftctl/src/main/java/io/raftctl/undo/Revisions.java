@@ -65,8 +65,8 @@ final class Revisions {
      * steps, because a snapshot must be loaded to learn its revision.
      */
     private Replay before(ClusterLog log, long revision) {
-        long[] bases = log.reaches().stream()
-                .flatMap(reach -> reach.listed().getBasesList().stream())
+        long[] bases = log.retainedByNode().stream()
+                .flatMap(retained -> retained.listed().getBasesList().stream())
                 .mapToLong(SnapshotInfo::getIndex)
                 .distinct()
                 .sorted()

@@ -111,7 +111,7 @@ final class Undo {
         }
         List<LogEntry> read = new ArrayList<>();
         RecordDecoder.read(log.records(index, 1), index, null, read::add);
-        return read.get(0).write();
+        return read.getFirst().write();
     }
 
     /** Leaves out the keys whose leases have ended. Returns whether there were any. */

@@ -55,11 +55,11 @@ record UndoReport(
     private String headline() {
         IndexRange range = mistake.range();
         Long timeMs = mistake.timeMs();
-        List<String> deeds = new ArrayList<>();
+        List<String> effects = new ArrayList<>();
         for (Action action : Action.values()) {
             long keys = plan.changed().filter(r -> r.original() == action).count();
             if (keys > 0) {
-                deeds.add(switch (action) {
+                effects.add(switch (action) {
                             case BRING_BACK -> "deleted ";
                             case REVERT -> "changed ";
                             case DELETE -> "created ";
@@ -67,8 +67,8 @@ record UndoReport(
                         + keys(keys));
             }
         }
-        if (deeds.isEmpty() && plan.expired() > 0) {
-            deeds.add("created only keys that have expired since");
+        if (effects.isEmpty() && plan.expired() > 0) {
+            effects.add("created only keys that have expired since");
         }
         List<String> callers = mistake.callers().stream()
                 .map(name -> Text.printable(name.getBytes(StandardCharsets.UTF_8)))
@@ -81,7 +81,7 @@ record UndoReport(
                         : ", " + Phrases.duration(Math.max(1, (nowMs - timeMs) / 1000) * 1000)
                                 + " ago,")
                 + " "
-                + (deeds.isEmpty() ? mistake.withoutEffect() : Phrases.and(deeds));
+                + (effects.isEmpty() ? mistake.withoutEffect() : Phrases.and(effects));
     }
 
     /** Returns a line for each reason to leave keys out. */

@@ -3,7 +3,7 @@ package io.raftctl.view;
 import io.raftd.names.AlarmCode;
 import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.Status;
-import io.raftd.text.Deed;
+import io.raftd.text.ManualAction;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
@@ -75,7 +75,7 @@ public record AlarmText(String state, boolean critical, String message, List<Str
 
         return switch (AlarmCode.of(code)) {
             case NO_SPACE ->
-                List.of(Step.deed(Deed.FREE_DISK, "free space on that disk", id)
+                List.of(Step.manual(ManualAction.FREE_DISK, "free space on that disk", id)
                         .thenRun("wait", "caught-up=" + id));
             case DIVERGED ->
                 List.of(
@@ -112,12 +112,17 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                                 .command("tls", "show", "FILE", "-o", "wide"),
                         Step.of("send " + id + " SIGHUP"));
             case DISK_STALLED ->
-                List.of(Step.deed(Deed.MEND_DISK, "repair that disk, or take other load off it", id)
+                List.of(Step.manual(
+                                ManualAction.MEND_DISK,
+                                "repair that disk, or take other load off it",
+                                id)
                         .thenRun("wait", "caught-up=" + id));
             case SNAPSHOT_DAMAGED ->
                 List.of(
-                        Step.deed(
-                                Deed.MEND_DISK, "check that disk, and replace it if it fails", id),
+                        Step.manual(
+                                ManualAction.MEND_DISK,
+                                "check that disk, and replace it if it fails",
+                                id),
                         Step.note("The alarm ends an hour after the node has a valid snapshot."));
             case FILES_LOST, DIRECTORY_LOST ->
                 List.of(

@@ -17,7 +17,7 @@ public enum Availability {
 
     static Availability of(ClusterView view) {
         if (view.alone()) {
-            boolean damaged = view.nodes().get(0).isDamaged();
+            boolean damaged = view.nodes().getFirst().isDamaged();
             if (!damaged && view.clusterId() == null) {
                 return NOT_FORMED;
             }

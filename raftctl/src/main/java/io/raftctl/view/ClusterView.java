@@ -91,21 +91,22 @@ public record ClusterView(
      * @param maxLag the number of entries by which a voter may lag in a healthy cluster, or
      *     {@link #LAG_BY_TIME}
      */
-    public static ClusterView of(List<Sighting> sightings, long maxLag) {
-        return of(null, sightings, maxLag);
+    public static ClusterView of(List<ProbeResult> probeResults, long maxLag) {
+        return of(null, probeResults, maxLag);
     }
 
     /**
      * Builds a view of the given cluster. If {@code cluster} is null or none of its nodes answered,
      * the view shows the cluster that has the most answering nodes.
      */
-    public static ClusterView of(@Nullable UUID cluster, List<Sighting> sightings, long maxLag) {
-        return new ClusterViewBuilder(cluster, sightings, maxLag).view();
+    public static ClusterView of(
+            @Nullable UUID cluster, List<ProbeResult> probeResults, long maxLag) {
+        return new ClusterViewBuilder(cluster, probeResults, maxLag).view();
     }
 
     /** Builds a view from the status of a single node. */
-    public static ClusterView ofNode(Sighting sighting, long maxLag) {
-        return ClusterViewBuilder.alone(sighting, maxLag);
+    public static ClusterView ofNode(ProbeResult probeResult, long maxLag) {
+        return ClusterViewBuilder.alone(probeResult, maxLag);
     }
 
     /** Returns the size of the cluster's state, or null if no member reports a limit. */
@@ -274,7 +275,7 @@ public record ClusterView(
      * null.
      */
     public @Nullable String lag(NodeView member) {
-        Replication replication = new Replication(this, maxLag);
+        ReplicationHealth replication = new ReplicationHealth(this, maxLag);
         return replication.fitness(member) == Fitness.LAGGING ? replication.lag(member) : null;
     }
 
@@ -295,7 +296,7 @@ public record ClusterView(
      * because they do not reach each other, the quorum is not there.
      */
     public Quorum without(NodeView stopped, long maxLag) {
-        Voters<NodeView> left = new Replication(this, maxLag).voters().without(stopped);
+        Voters<NodeView> left = new ReplicationHealth(this, maxLag).voters().without(stopped);
         for (NodeView node : members()) {
             left = node.isReachable() && node.progress() != null ? left : left.without(node);
         }
@@ -323,12 +324,12 @@ public record ClusterView(
     }
 
     public Fitness fitness(NodeView member) {
-        return new Replication(this, LAG_BY_TIME).fitness(member);
+        return new ReplicationHealth(this, LAG_BY_TIME).fitness(member);
     }
 
     /** Returns the voters, for the rule that decides whether they can commit. */
     public Voters<NodeView> voters() {
-        return new Replication(this, LAG_BY_TIME).voters();
+        return new ReplicationHealth(this, LAG_BY_TIME).voters();
     }
 
     /**

@@ -43,10 +43,10 @@ final class ClusterViewBuilder {
         }
     }
 
-    private final List<Sighting> sightings;
+    private final List<ProbeResult> probeResults;
     private final long maxLag;
     /** The first answer from each replica, in input order. */
-    private final Map<Replica, Sighting> answers = new LinkedHashMap<>();
+    private final Map<Replica, ProbeResult> answers = new LinkedHashMap<>();
     /** The statuses of the nodes that belong to the selected cluster. */
     private final List<Status> own;
 
@@ -60,10 +60,10 @@ final class ClusterViewBuilder {
      * Selects the {@code preferred} cluster if one of its nodes answered. Otherwise selects the
      * cluster that has the most answering nodes.
      */
-    ClusterViewBuilder(@Nullable UUID preferred, List<Sighting> sightings, long maxLag) {
-        this.sightings = sightings;
+    ClusterViewBuilder(@Nullable UUID preferred, List<ProbeResult> probeResults, long maxLag) {
+        this.probeResults = probeResults;
         this.maxLag = maxLag;
-        for (Sighting s : sightings) {
+        for (ProbeResult s : probeResults) {
             if (s.status() != null) {
                 answers.putIfAbsent(new Replica(s.status().getNode(), s.status().getDisk()), s);
             }
@@ -85,9 +85,9 @@ final class ClusterViewBuilder {
         configuration = leader == null ? newest : leader;
     }
 
-    static ClusterView alone(Sighting sighting, long maxLag) {
-        ClusterViewBuilder builder = new ClusterViewBuilder(null, List.of(sighting), maxLag);
-        Status status = Objects.requireNonNull(sighting.status(), "no answer");
+    static ClusterView alone(ProbeResult probeResult, long maxLag) {
+        ClusterViewBuilder builder = new ClusterViewBuilder(null, List.of(probeResult), maxLag);
+        Status status = Objects.requireNonNull(probeResult.status(), "no answer");
         builder.addOthers();
         List<ClusterView.Alarm> alarms = builder.alarms();
         return new ClusterView(
@@ -109,7 +109,7 @@ final class ClusterViewBuilder {
 
     private List<Status> statuses() {
         List<Status> statuses = new ArrayList<>();
-        for (Sighting s : answers.values()) {
+        for (ProbeResult s : answers.values()) {
             if (s.status() != null) {
                 statuses.add(s.status());
             }
@@ -177,7 +177,7 @@ final class ClusterViewBuilder {
      * that has answered BUSY is its own witness if it has no other.
      */
     private @Nullable String witness(MemberInfo member) {
-        Sighting attempt = sightingAt(member);
+        ProbeResult attempt = probeResultAt(member);
         if (answer(member) != null || attempt == null || !attempt.contact().local()) {
             return null;
         }
@@ -199,17 +199,17 @@ final class ClusterViewBuilder {
                         .noneMatch(problem -> problem.peer().equals(member.getNode()));
     }
 
-    private @Nullable Sighting sightingAt(MemberInfo member) {
-        return sightings.stream()
-                .filter(sighting -> HostPort.same(sighting.address(), member.getAddress()))
+    private @Nullable ProbeResult probeResultAt(MemberInfo member) {
+        return probeResults.stream()
+                .filter(probeResult -> HostPort.same(probeResult.address(), member.getAddress()))
                 .findFirst()
                 .orElse(null);
     }
 
     /** A member that has just been added may not know its cluster yet. */
     private @Nullable Status answer(MemberInfo member) {
-        Sighting sighting = answers.get(new Replica(member.getNode(), member.getDisk()));
-        Status status = sighting == null ? null : sighting.status();
+        ProbeResult probeResult = answers.get(new Replica(member.getNode(), member.getDisk()));
+        Status status = probeResult == null ? null : probeResult.status();
         return status != null && !isForeign(status) ? status : null;
     }
 
@@ -245,8 +245,8 @@ final class ClusterViewBuilder {
     private void addMembers(List<MemberInfo> members, Membership membership) {
         for (MemberInfo member : members) {
             Status status = answer(member);
-            Sighting sighting = status == null
-                    ? sightingAt(member)
+            ProbeResult probeResult = status == null
+                    ? probeResultAt(member)
                     : answers.get(new Replica(member.getNode(), member.getDisk()));
             Advice error = status == null ? unreachableReason(member) : Advice.NONE;
             nodes.add(new NodeView(
@@ -258,8 +258,8 @@ final class ClusterViewBuilder {
                     status == null ? error.toString() : null,
                     progress(member),
                     transfer(member, status),
-                    status == null || sighting == null ? null : sighting.clockOffsetMs(),
-                    sighting == null ? Contact.FAILED : sighting.contact(),
+                    status == null || probeResult == null ? null : probeResult.clockOffsetMs(),
+                    probeResult == null ? Contact.FAILED : probeResult.contact(),
                     witness(member),
                     status != null && isInPlace(member),
                     error));
@@ -271,7 +271,7 @@ final class ClusterViewBuilder {
      * third way, the links of its peers decide.
      */
     private boolean isInPlace(MemberInfo member) {
-        Sighting there = sightingAt(member);
+        ProbeResult there = probeResultAt(member);
         if (there != null && there.contact().relay() == null) {
             return there.status() != null && there.status().getDisk().equals(member.getDisk());
         }
@@ -326,7 +326,7 @@ final class ClusterViewBuilder {
 
     /** Returns the reason why the member did not answer. */
     private Advice unreachableReason(MemberInfo member) {
-        Sighting s = sightingAt(member);
+        ProbeResult s = probeResultAt(member);
         if (s == null) {
             return Advice.of("was not asked");
         }
@@ -376,7 +376,7 @@ final class ClusterViewBuilder {
         // The hash code of a message would make protobuf build all its descriptors.
         Set<Status> members = Collections.newSetFromMap(new IdentityHashMap<>());
         nodes.forEach(node -> members.add(node.status()));
-        for (Sighting s : answers.values()) {
+        for (ProbeResult s : answers.values()) {
             Status status = s.status();
             if (status != null && !members.contains(status)) {
                 Advice problem = nonMemberProblem(status);
@@ -397,7 +397,7 @@ final class ClusterViewBuilder {
             }
         }
         if (configuration.getVotersCount() == 0) {
-            for (Sighting s : sightings) {
+            for (ProbeResult s : probeResults) {
                 if (s.status() == null) {
                     nodes.add(new NodeView(
                             null,

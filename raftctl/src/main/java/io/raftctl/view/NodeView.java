@@ -153,7 +153,7 @@ public record NodeView(
     }
 
     /**
-     * Returns whether the node has lost files that it cannot write anew, so that a stop loses its
+     * Returns whether the node has lost files that it cannot rewrite, so that a stop loses its
      * data.
      */
     public boolean isBeyondRepair() {

@@ -42,10 +42,10 @@ class ClusterProbeTest {
                     new ClusterClient(new ClientOptions(endpoints, timeout, timeout)),
                     timeout)) {
                 assertThat(probe.statuses(timeout))
-                        .filteredOn(sighting -> sighting.status() != null)
+                        .filteredOn(probeResult -> probeResult.status() != null)
                         .hasSize(3)
-                        .allSatisfy(sighting ->
-                                assertThat(sighting.clockOffsetMs()).isBetween(59_400L, 60_600L));
+                        .allSatisfy(probeResult -> assertThat(probeResult.clockOffsetMs())
+                                .isBetween(59_400L, 60_600L));
             }
         }
     }

@@ -79,7 +79,7 @@ class IncidentIT {
             pollUntil(
                     probe,
                     poll -> Assessment.of(poll.cluster()).health() == Health.HEALTHY
-                            && poll.sightings().stream()
+                            && poll.probeResults().stream()
                                     .allMatch(node ->
                                             requireNonNull(node.status()).getUptimeMs() > 3000));
             for (int i = 0; i < 500; i++) {

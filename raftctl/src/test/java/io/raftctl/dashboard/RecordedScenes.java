@@ -70,7 +70,7 @@ record RecordedScenes(Map<String, Integer> scenes, Map<String, List<String>> out
     private static Poll withoutLogs(Poll p) {
         return new Poll(
                 p.timeMs(),
-                p.sightings(),
+                p.probeResults(),
                 p.cluster(),
                 p.events(),
                 Map.of(),

@@ -12,9 +12,9 @@ import io.raftctl.lock.LockOwner;
 import io.raftctl.lock.LockQueue;
 import io.raftctl.lock.LockSurvey;
 import io.raftctl.log.EntryValues;
-import io.raftctl.log.LogTail;
-import io.raftctl.log.LogTail.Line;
-import io.raftctl.view.Sighting;
+import io.raftctl.log.RecentEntries;
+import io.raftctl.log.RecentEntries.Line;
+import io.raftctl.view.ProbeResult;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Status;
@@ -57,7 +57,8 @@ class RecordingTest {
     @TempDir
     private Path directory;
 
-    private static Poll poll(long number, Map<String, LogTail> logs, @Nullable String readError) {
+    private static Poll poll(
+            long number, Map<String, RecentEntries> logs, @Nullable String readError) {
         Status status = Status.newBuilder()
                 .setNode("n1")
                 .setDisk(ByteString.copyFromUtf8("0123456789abcdef"))
@@ -73,8 +74,8 @@ class RecordingTest {
                 null,
                 1_700_000_000_000L + 40 * number,
                 List.of(
-                        Sighting.answered("127.0.0.1:1", status, -number),
-                        Sighting.of("127.0.0.1:2", Advice.of("connection \"refused\""))),
+                        ProbeResult.answered("127.0.0.1:1", status, -number),
+                        ProbeResult.of("127.0.0.1:2", Advice.of("connection \"refused\""))),
                 List.of(new NodeEvent(number, "n1", number, "leader_elected", 3, fields)),
                 logs,
                 readError == null ? 100 + number : null,
@@ -103,8 +104,8 @@ class RecordingTest {
     /**
      * Returns the last entries of a log. Different values of {@code salt} give different checksums.
      */
-    private static LogTail tail(long from, long to, int salt) {
-        return new LogTail(
+    private static RecentEntries tail(long from, long to, int salt) {
+        return new RecentEntries(
                 to - 1,
                 LongStream.rangeClosed(from, to)
                         .mapToObj(i -> new Line(
@@ -279,7 +280,7 @@ class RecordingTest {
     void keepsChosenClusterAndReadsLinesWithoutOne() {
         UUID first = new UUID(1, 1);
         UUID chosen = new UUID(2, 2);
-        List<Sighting> nodes = List.of(memberOf(first, "n1"), memberOf(chosen, "n2"));
+        List<ProbeResult> nodes = List.of(memberOf(first, "n1"), memberOf(chosen, "n2"));
         String line = new RecordingCodec()
                 .write(Poll.of(chosen, 5, nodes, List.of(), Map.of(), null, TrialRead.NO_PROBLEM));
         assertThat(new RecordingCodec().read(line).cluster().clusterId()).isEqualTo(chosen);
@@ -287,12 +288,12 @@ class RecordingTest {
         assertThat(new RecordingCodec().read(released).cluster().clusterId()).isEqualTo(first);
     }
 
-    private static Sighting memberOf(UUID cluster, String node) {
+    private static ProbeResult memberOf(UUID cluster, String node) {
         Status status = Status.newBuilder()
                 .setNode(node)
                 .setCluster(Uuids.bytes(cluster))
                 .build();
-        return Sighting.answered(node + ":1", status, 0);
+        return ProbeResult.answered(node + ":1", status, 0);
     }
 
     @ParameterizedTest
@@ -335,9 +336,9 @@ class RecordingTest {
 
     @Test
     void marksOfTermsAreRecordedOnlyWhenTheyChange() {
-        LogTail bare = tail(50, 51, 0);
-        LogTail marked = new LogTail(50, bare.lines(), tail(1, 2, 0).lines());
-        List<LogTail> tails = List.of(marked, marked, bare);
+        RecentEntries bare = tail(50, 51, 0);
+        RecentEntries marked = new RecentEntries(50, bare.lines(), tail(1, 2, 0).lines());
+        List<RecentEntries> tails = List.of(marked, marked, bare);
         List<String> lines = tails.stream()
                 .map(tail -> Poll.of(
                         null,
@@ -362,7 +363,8 @@ class RecordingTest {
                 List.of(new EntryValues.Value("k", false, ByteString.copyFromUtf8("secret"), 6)),
                 true);
         Line line = new Line(1, 2, "command", 40, 5, "put k", 7, "alice", values);
-        Map<String, LogTail> logs = Map.of("n1", new LogTail(1, List.of(line), List.of(line)));
+        Map<String, RecentEntries> logs =
+                Map.of("n1", new RecentEntries(1, List.of(line), List.of(line)));
         String written = new RecordingCodec()
                 .write(Poll.of(null, 0, List.of(), List.of(), logs, null, TrialRead.NO_PROBLEM));
         assertThat(written).doesNotContain("secret", "value");

@@ -121,7 +121,7 @@ class SplitBrainRecorderIT {
                 polls.add(poll);
                 return polls.size() >= end
                         && leaders
-                                == poll.sightings().stream()
+                                == poll.probeResults().stream()
                                         .filter(node -> node.status() != null
                                                 && NodeRole.LEADER.is(
                                                         node.status().getRole()))

@@ -2,7 +2,7 @@ package io.raftctl.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.view.Sighting;
+import io.raftctl.view.ProbeResult;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Advice;
 import java.util.List;
@@ -11,16 +11,16 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how overlapping rounds of status requests make one picture. */
 class StatusBoardTest {
-    private static final Sighting SILENT = Sighting.of("b", Advice.of("no answer in time"));
+    private static final ProbeResult SILENT = ProbeResult.of("b", Advice.of("no answer in time"));
 
     private final StatusBoard board = new StatusBoard();
 
-    private static Sighting in(String address, long term) {
-        return Sighting.answered(address, Status.newBuilder().setTerm(term).build(), 0);
+    private static ProbeResult in(String address, long term) {
+        return ProbeResult.answered(address, Status.newBuilder().setTerm(term).build(), 0);
     }
 
     private List<Long> terms(long deadline) throws InterruptedException {
-        return board.read(deadline).sightings().stream()
+        return board.read(deadline).probeResults().stream()
                 .map(each -> each.status() == null ? 0 : each.status().getTerm())
                 .toList();
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.dashboard.RecordedStatus;
 import io.raftctl.view.ClusterView;
-import io.raftctl.view.Sighting;
+import io.raftctl.view.ProbeResult;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Status;
@@ -96,13 +96,13 @@ class CausesTest {
                     .setMatchIndex(9)
                     .setRecentlyActive(peer.getLeader().equals("n5"));
         }
-        List<Sighting> sightings = nodes.stream()
+        List<ProbeResult> probeResults = nodes.stream()
                 .map(node -> node.getNode().compareTo("n" + answering) <= 0
-                        ? Sighting.answered(
+                        ? ProbeResult.answered(
                                 node.getAddress(), RecordedStatus.complete(node.build()), 0)
-                        : Sighting.of(node.getAddress(), Advice.of(absence)))
+                        : ProbeResult.of(node.getAddress(), Advice.of(absence)))
                 .toList();
-        return ClusterView.of(sightings, ClusterView.LAG_BY_TIME);
+        return ClusterView.of(probeResults, ClusterView.LAG_BY_TIME);
     }
 
     private List<String> told(int answering) {

@@ -10,8 +10,8 @@ import io.raftctl.view.Lease;
 import io.raftctl.view.NodeView;
 import io.raftctl.view.NodeView.Membership;
 import io.raftctl.view.NodeView.Progress;
+import io.raftctl.view.ProbeResult;
 import io.raftctl.view.Quorum;
-import io.raftctl.view.Sighting;
 import io.raftd.names.AlarmCode;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.AdviceInfo;
@@ -301,8 +301,8 @@ class ClusterViewTest {
 
     @Test
     void oneNodeAskedTwiceCountsOnce() {
-        Sighting again =
-                Sighting.answered("localhost:1", requireNonNull(leader("n1", 3).status()), 0);
+        ProbeResult again = ProbeResult.answered(
+                "localhost:1", requireNonNull(leader("n1", 3).status()), 0);
         ClusterView view = viewOf(leader("n1", 3), again, follower("n2", 3, "n1"), silent("n3"));
         assertThat(view.nodes()).hasSize(3);
         assertThat(view.quorum()).isEqualTo(new Quorum(3, 2));
@@ -311,7 +311,7 @@ class ClusterViewTest {
     @Test
     void omitsUnreachableNonMembers() {
         ClusterView view = ClusterView.of(
-                List.of(alone(), Sighting.of("127.0.0.1:7002", Advice.of("connection refused"))),
+                List.of(alone(), ProbeResult.of("127.0.0.1:7002", Advice.of("connection refused"))),
                 MAX_LAG);
         assertThat(view.nodes()).hasSize(1);
         assertThat(Assessment.of(view).health()).isEqualTo(Health.HEALTHY);
@@ -321,7 +321,7 @@ class ClusterViewTest {
     @Test
     void withoutAnyAnswerThereAreOnlyAddresses() {
         ClusterView view = ClusterView.of(
-                List.of(Sighting.of("a:1", Advice.of("connection refused"))), MAX_LAG);
+                List.of(ProbeResult.of("a:1", Advice.of("connection refused"))), MAX_LAG);
         assertThat(view.isAnswered()).isFalse();
         assertThat(view.quorum()).isNull();
         assertThat(view.term()).isNull();
@@ -342,7 +342,7 @@ class ClusterViewTest {
                 .setAddress("n1:1")
                 .setState("forming");
         ClusterView view = ClusterView.of(
-                List.of(answer(forming), Sighting.of("n2:1", Advice.of("no"))), MAX_LAG);
+                List.of(answer(forming), ProbeResult.of("n2:1", Advice.of("no"))), MAX_LAG);
         assertThat(codes(view)).containsExactly(FindingCode.NOT_FORMED);
         assertThat(view.nodes()).extracting(NodeView::name).containsExactly("n1", "n2:1");
     }
@@ -367,7 +367,7 @@ class ClusterViewTest {
         Status.Builder rebuilding =
                 status("n1", 3).clearVoters().setConfigIndex(0).setState("rebuilding");
         ClusterView view = ClusterView.of(
-                List.of(answer(rebuilding), Sighting.of("n2:1", Advice.of("no"))), MAX_LAG);
+                List.of(answer(rebuilding), ProbeResult.of("n2:1", Advice.of("no"))), MAX_LAG);
         assertThat(view.quorum()).isNull();
         assertThat(Assessment.of(view).reasons())
                 .extracting(Finding::brief)
@@ -383,7 +383,7 @@ class ClusterViewTest {
                         answer(leader),
                         follower("n2", 3, "n1"),
                         follower("n3", 3, "n1"),
-                        Sighting.of("n4:1", Advice.of("connection refused"))),
+                        ProbeResult.of("n4:1", Advice.of("connection refused"))),
                 MAX_LAG);
         assertThat(view.quorum()).isEqualTo(new Quorum(3, 3));
         assertThat(requireNonNull(view.member("n4:1")).isLearner()).isTrue();
@@ -531,8 +531,8 @@ class ClusterViewTest {
         assertThat(new Quorum(1, 1)).hasToString("1 of 1 voter up, 1 needed");
     }
 
-    private static ClusterView viewOf(Sighting... sightings) {
-        return ClusterView.of(List.of(sightings), MAX_LAG);
+    private static ClusterView viewOf(ProbeResult... probeResults) {
+        return ClusterView.of(List.of(probeResults), MAX_LAG);
     }
 
     private static ClusterView ofNode(Status.Builder status) {
@@ -551,7 +551,7 @@ class ClusterViewTest {
         return Assessment.of(view).reasons().stream().map(Finding::code).toList();
     }
 
-    private static Sighting leader(String node, long term) {
+    private static ProbeResult leader(String node, long term) {
         Status.Builder leader = status(node, term).setRole("leader").setLeader(node);
         for (String other : List.of("n1", "n2", "n3")) {
             if (!other.equals(node)) {
@@ -561,21 +561,21 @@ class ClusterViewTest {
         return answer(leader);
     }
 
-    private static Sighting follower(String node, long term, String leader) {
+    private static ProbeResult follower(String node, long term, String leader) {
         return answer(status(node, term).setRole("follower").setLeader(leader));
     }
 
-    private static Sighting silent(String node) {
-        return Sighting.of(node + ":1", Advice.of("connection refused"));
+    private static ProbeResult silent(String node) {
+        return ProbeResult.of(node + ":1", Advice.of("connection refused"));
     }
 
-    private static Sighting alone() {
+    private static ProbeResult alone() {
         Status.Builder status = status("n1", 1).setRole("leader").setLeader("n1");
         return answer(status.clearVoters().addVoters(member("n1")));
     }
 
-    private static Sighting answer(Status.Builder status) {
-        return Sighting.answered(status.getAddress(), status.build(), 0);
+    private static ProbeResult answer(Status.Builder status) {
+        return ProbeResult.answered(status.getAddress(), status.build(), 0);
     }
 
     private static Status.Builder status(String node, long term) {

@@ -8,7 +8,7 @@ import io.raftctl.cli.FakeSettings;
 import io.raftctl.dashboard.RecordedStatus;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.NodeView;
-import io.raftctl.view.Sighting;
+import io.raftctl.view.ProbeResult;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Advice;
 import io.raftd.text.Steps;
@@ -37,7 +37,7 @@ class FindingsTest {
     private static ClusterView view(Status.Builder... nodes) {
         return ClusterView.of(
                 Stream.of(nodes)
-                        .map(node -> Sighting.answered(
+                        .map(node -> ProbeResult.answered(
                                 node.getAddress(), RecordedStatus.complete(node.build()), 0))
                         .toList(),
                 ClusterView.LAG_BY_TIME);
@@ -124,9 +124,9 @@ class FindingsTest {
     @ParameterizedTest
     @CsvSource({"connection refused, start the nodes", "no answer within 2 s, check the VPN"})
     void networkIsNotSuspectedIfEveryNodeRefusesTheConnection(String error, String advice) {
-        List<Sighting> failed = List.of(
-                Sighting.of(n1.getAddress(), Advice.of("connection refused")),
-                Sighting.of(n2.getAddress(), Advice.of(error)));
+        List<ProbeResult> failed = List.of(
+                ProbeResult.of(n1.getAddress(), Advice.of("connection refused")),
+                ProbeResult.of(n2.getAddress(), Advice.of(error)));
         Cause cause = Assessment.of(ClusterView.of(failed, ClusterView.LAG_BY_TIME))
                 .causes()
                 .get(0);

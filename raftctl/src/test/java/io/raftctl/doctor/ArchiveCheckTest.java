@@ -9,13 +9,15 @@ import io.raftd.protocol.wire.ArchiveUsage;
 import io.raftd.text.Steps;
 import org.junit.jupiter.api.Test;
 
-/** Tests when {@code raftctl doctor} reports a short reach. Each node should reach back a day. */
+/**
+ * Tests when {@code raftctl doctor} reports a short retention. Each node should reach back a day.
+ */
 class ArchiveCheckTest {
     private static final long HOUR = 3_600_000;
 
     private final FactsFixture fixture = new FactsFixture();
 
-    private void reaches(String node, int hours, boolean lacksRoom) {
+    private void reaches(String node, int hours, boolean lacksSpace) {
         fixture.node(
                 node,
                 status -> status.setArchive(ArchiveUsage.newBuilder()
@@ -24,7 +26,7 @@ class ArchiveCheckTest {
                         .setWantedMs(24 * HOUR)
                         .setRoomBytes(1L << 30)
                         .setDiskLimits(node.equals("n2"))
-                        .setLacksRoom(lacksRoom)));
+                        .setLacksRoom(lacksSpace)));
     }
 
     @Test

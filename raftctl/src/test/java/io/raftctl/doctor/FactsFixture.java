@@ -14,7 +14,7 @@ import io.raftctl.diagnosis.Verdict;
 import io.raftctl.events.CollectedEvents;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.view.ClusterView;
-import io.raftctl.view.Sighting;
+import io.raftctl.view.ProbeResult;
 import io.raftd.protocol.OldestRelease;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
@@ -43,7 +43,7 @@ final class FactsFixture {
     static final long LAST = 300;
     static final ByteString CLUSTER = Uuids.bytes(new UUID(4, 2));
 
-    private final List<Map<String, Sighting>> polls = new ArrayList<>();
+    private final List<Map<String, ProbeResult>> polls = new ArrayList<>();
     private final Map<String, Long> offsets = new LinkedHashMap<>();
     private final Map<String, Long> errors = new HashMap<>();
     private final List<NodeEvent> events = new ArrayList<>();
@@ -59,12 +59,12 @@ final class FactsFixture {
             offsets.put("n" + i, 0L);
         }
         for (int poll = 0; poll < 2; poll++) {
-            Map<String, Sighting> sightings = new LinkedHashMap<>();
+            Map<String, ProbeResult> probeResults = new LinkedHashMap<>();
             for (String id : ids) {
                 Status status = status(id, ids);
-                sightings.put(id, Sighting.answered(status.getAddress(), status, 0));
+                probeResults.put(id, ProbeResult.answered(status.getAddress(), status, 0));
             }
-            polls.add(sightings);
+            polls.add(probeResults);
         }
     }
 
@@ -128,10 +128,10 @@ final class FactsFixture {
 
     /** Changes a node's status in one poll. Pass 0 for the first poll, or 1 for the second. */
     FactsFixture at(int poll, String id, Consumer<Status.Builder> change) {
-        Sighting sighting = requireNonNull(polls.get(poll).get(id), id);
-        Status.Builder changed = requireNonNull(sighting.status(), id).toBuilder();
+        ProbeResult probeResult = requireNonNull(polls.get(poll).get(id), id);
+        Status.Builder changed = requireNonNull(probeResult.status(), id).toBuilder();
         change.accept(changed);
-        polls.get(poll).put(id, Sighting.answered(sighting.address(), changed.build(), 0));
+        polls.get(poll).put(id, ProbeResult.answered(probeResult.address(), changed.build(), 0));
         return this;
     }
 
@@ -171,13 +171,14 @@ final class FactsFixture {
     /** Makes the node unreachable in both polls. */
     FactsFixture silent(String id) {
         String address = member(id).getAddress();
-        polls.forEach(poll -> poll.put(id, Sighting.of(address, Advice.of("connection refused"))));
+        polls.forEach(
+                poll -> poll.put(id, ProbeResult.of(address, Advice.of("connection refused"))));
         return this;
     }
 
     /** Adds a node's status to both polls. The node is not added to the cluster's configuration. */
     FactsFixture nonMember(String key, Status status) {
-        polls.forEach(poll -> poll.put(key, Sighting.answered(status.getAddress(), status, 0)));
+        polls.forEach(poll -> poll.put(key, ProbeResult.answered(status.getAddress(), status, 0)));
         return this;
     }
 
@@ -186,7 +187,7 @@ final class FactsFixture {
         MemberInfo learner = member(id).toBuilder().setVoter(false).build();
         all(status -> status.addLearners(learner));
         node("n1", leader -> leader.addPeers(peer(id)));
-        Sighting n2 = requireNonNull(polls.get(0).get("n2"));
+        ProbeResult n2 = requireNonNull(polls.get(0).get("n2"));
         Status status = requireNonNull(n2.status()).toBuilder()
                 .setNode(id)
                 .setDisk(learner.getDisk())
@@ -235,9 +236,9 @@ final class FactsFixture {
 
     ClusterFacts facts() {
         List<TimedView> all = new ArrayList<>();
-        for (Map<String, Sighting> sightings : polls) {
+        for (Map<String, ProbeResult> probeResults : polls) {
             ClusterView view = ClusterView.of(
-                    sightings.values().stream()
+                    probeResults.values().stream()
                             .map(each -> each.status() == null
                                     ? each
                                     : each.withStatus(RecordedStatus.complete(each.status())))

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.Gson;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.testing.Ended;
-import io.raftd.text.Deed;
+import io.raftd.text.ManualAction;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * A program that repairs a cluster as the manual's page on scripting describes. Of the doctor's
  * output, it knows only the keys in the records below.
  */
-record AdviceFollower(ProcessCluster cluster, Deeds deeds) {
+record AdviceFollower(ProcessCluster cluster, ManualActions manualActions) {
     private static final int MAX_ROUNDS = 20;
     private static final List<Integer> REFUSALS = Stream.of(
                     ErrorCode.USAGE, ErrorCode.REFUSED, ErrorCode.NOT_FOUND, ErrorCode.MISMATCH)
@@ -32,9 +32,12 @@ record AdviceFollower(ProcessCluster cluster, Deeds deeds) {
     private record Problem(String severity, List<Action> steps) {}
 
     private record Action(
-            String kind, @Nullable String deed, List<String> nodes, List<String> arguments) {
+            String kind,
+            @Nullable String manualAction,
+            List<String> nodes,
+            List<String> arguments) {
         boolean isDue() {
-            return kind.equals("next") && (deed != null || !arguments.isEmpty());
+            return kind.equals("next") && (manualAction != null || !arguments.isEmpty());
         }
     }
 
@@ -67,12 +70,13 @@ record AdviceFollower(ProcessCluster cluster, Deeds deeds) {
         boolean failed = false;
         for (Action step : steps) {
             if (step.kind().equals(failed ? "otherwise" : "next")) {
-                String deed = step.deed();
-                failed = deed != null
-                        && !deeds.perform(
-                                Deed.valueOf(deed.toUpperCase(Locale.ROOT)), step.nodes());
+                String manualAction = step.manualAction();
+                failed = manualAction != null
+                        && !manualActions.perform(
+                                ManualAction.valueOf(manualAction.toUpperCase(Locale.ROOT)),
+                                step.nodes());
                 if (!failed && !step.arguments().isEmpty()) {
-                    failed = !run(step.arguments()) && deed == null;
+                    failed = !run(step.arguments()) && manualAction == null;
                 }
             }
         }

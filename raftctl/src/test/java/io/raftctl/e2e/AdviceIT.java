@@ -26,7 +26,7 @@ class AdviceIT {
             new OperatedCluster("--segment-size=64KiB", "--enable-fault-injection");
 
     private final Map<String, Volume> volumes = new HashMap<>();
-    private final Deeds deeds = new Deeds(cluster, volumes);
+    private final ManualActions manualActions = new ManualActions(cluster, volumes);
 
     @AfterEach
     void unmount() {
@@ -81,18 +81,18 @@ class AdviceIT {
 
     @Test
     void wipedNode() throws Throwable {
-        isRepaired("LOST_DISK", () -> deeds.startEmpty("n3"));
+        isRepaired("LOST_DISK", () -> manualActions.startEmpty("n3"));
     }
 
     @Test
     void successorWipedDuringReplace() throws Throwable {
         isRepaired("UNREACHABLE", () -> {
-            deeds.startEmpty("n3");
+            manualActions.startEmpty("n3");
             cluster.delayFsyncs(60_000, List.of("n3"));
             var replace =
                     cluster.inside("member", "replace", "n3", "n3", "--yes", "--stall-timeout=3s");
             assertThat(replace.exit()).as("%s", replace).isEqualTo(ErrorCode.PARTLY_DONE.exit());
-            deeds.startEmpty("n3");
+            manualActions.startEmpty("n3");
         });
     }
 
@@ -138,7 +138,7 @@ class AdviceIT {
 
     @Test
     void tooSmallSuccessor() throws Throwable {
-        isRepaired("LOST_DISK", () -> deeds.startEmpty("n3", "--max-state=1MiB"));
+        isRepaired("LOST_DISK", () -> manualActions.startEmpty("n3", "--max-state=1MiB"));
     }
 
     private void cut(String from, String to, boolean bothWays) {
@@ -166,7 +166,7 @@ class AdviceIT {
                                     cluster.inside("doctor", "-o", "wide").out())
                             .contains(" " + code + ": "));
 
-            new AdviceFollower(cluster, deeds).repair();
+            new AdviceFollower(cluster, manualActions).repair();
 
             writer.awaitMore(20);
             writer.check();

@@ -209,20 +209,20 @@ class AlertFaultsIT {
         Executable grow = () -> Files.write(file, new byte[15 << 20], StandardOpenOption.APPEND);
         record(
                 "RaftdDiskFillsUp",
-                new Phase(NOTHING, () -> changeRoom(grow)),
-                new Phase(() -> changeRoom(() -> Files.delete(file)), NOTHING));
+                new Phase(NOTHING, () -> changeSpace(grow)),
+                new Phase(() -> changeSpace(() -> Files.delete(file)), NOTHING));
     }
 
     /** Waits until each node has measured the change, which it does long before a real scrape. */
-    private void changeRoom(Executable change) throws Throwable {
-        String room = "raftd_disk_room_bytes";
+    private void changeSpace(Executable change) throws Throwable {
+        String space = "raftd_disk_room_bytes";
         Map<String, Double> before = new HashMap<>();
         for (String id : MonitoredCluster.IDS) {
-            before.put(id, cluster.scrape(id).value(room));
+            before.put(id, cluster.scrape(id).value(space));
         }
         change.execute();
         before.forEach((id, old) ->
-                cluster.awaitValue(id, room, bytes -> Math.abs(bytes - old) > 10 << 20));
+                cluster.awaitValue(id, space, bytes -> Math.abs(bytes - old) > 10 << 20));
     }
 
     @Test

@@ -20,7 +20,7 @@ class ArchiveReportsIT {
     final OperatedCluster cluster = new OperatedCluster("--keep-log-size", "1MiB");
 
     @Test
-    void doctorNotesOnceASnapshotShowsThatTheReachWillBeLost() {
+    void doctorNotesOnceASnapshotShowsThatRetentionWillBeLost() {
         cluster.bootstrap(1);
         cluster.awaitHealthy();
         new NumberedKeys(cluster, "k/", 10_000).write(200);

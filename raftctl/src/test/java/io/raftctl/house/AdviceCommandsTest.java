@@ -26,7 +26,7 @@ class AdviceCommandsTest {
             "RecoveryGuide.java",
             "cli/ForeignCommands.java",
             "cli/OptionValues.java",
-            // The screen has no room for the options.
+            // The screen has no space for the options.
             "dashboard/popup",
             "dashboard/ui",
             "dashboard/view",

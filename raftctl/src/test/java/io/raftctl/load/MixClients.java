@@ -234,7 +234,7 @@ final class MixClients implements AutoCloseable {
         }
     }
 
-    /** A flood fills the memory for writes. Only a client that has little in flight finds room. */
+    /** A flood fills the memory for writes. Only a client that has little in flight finds space. */
     private boolean mayBeRefused(Throwable failure) {
         String text = failure.toString();
         return mix.crowds().stream().anyMatch(Crowd::isFlood)

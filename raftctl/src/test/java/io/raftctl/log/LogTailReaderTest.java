@@ -9,7 +9,7 @@ import io.raftctl.cli.FakeNode.Answer;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.log.EntryValues.Value;
-import io.raftctl.log.LogTail.Line;
+import io.raftctl.log.RecentEntries.Line;
 import io.raftctl.offline.SampleLog;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.LogRead;
@@ -89,8 +89,8 @@ class LogTailReaderTest {
         last = index;
     }
 
-    private LogTail tail() {
-        LogTail tail = tails.read(probe.view(Inquiry.STATUS).nodes()).get("n1");
+    private RecentEntries tail() {
+        RecentEntries tail = tails.read(probe.view(Inquiry.STATUS).nodes()).get("n1");
         assertThat(tail).isNotNull();
         return tail;
     }

@@ -2,7 +2,7 @@ package io.raftctl.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.log.LogTail.Line;
+import io.raftctl.log.RecentEntries.Line;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;

@@ -8,7 +8,7 @@ import io.raftctl.diagnosis.Assessment;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
 import io.raftctl.view.ClusterView;
-import io.raftctl.view.Sighting;
+import io.raftctl.view.ProbeResult;
 import io.raftd.metrics.DurationBuckets;
 import io.raftd.metrics.RequestMeter;
 import io.raftd.monitoring.MonitoringPages;
@@ -341,13 +341,13 @@ class HealthAlertsTest {
         }
 
         ClusterView view() {
-            List<Sighting> sightings = all.stream()
+            List<ProbeResult> probeResults = all.stream()
                     .map(node -> isUp(node)
-                            ? Sighting.answered(
+                            ? ProbeResult.answered(
                                     node.getAddress(), RecordedStatus.complete(node.build()), 0)
-                            : Sighting.of(node.getAddress(), Advice.of("connection refused")))
+                            : ProbeResult.of(node.getAddress(), Advice.of("connection refused")))
                     .toList();
-            return ClusterView.of(sightings, 10_000);
+            return ClusterView.of(probeResults, 10_000);
         }
     }
 }

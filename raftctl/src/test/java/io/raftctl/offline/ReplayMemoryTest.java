@@ -30,7 +30,7 @@ class ReplayMemoryTest implements ArchiveSource {
     }
 
     @Override
-    public ArchiveListed reach() {
+    public ArchiveListed retained() {
         return ArchiveListed.getDefaultInstance();
     }
 
@@ -54,13 +54,13 @@ class ReplayMemoryTest implements ArchiveSource {
     }
 
     private Replay replay() {
-        return new Replay(this, SampleLog.CLUSTER, new MemoryRoom(root));
+        return new Replay(this, SampleLog.CLUSTER, new MemoryLimits(root));
     }
 
-    private void assertRefused(String room) {
+    private void assertRefused(String space) {
         assertThatThrownBy(() -> replay().load(BASE, bytes -> {}))
                 .isInstanceOf(MemoryException.class)
-                .hasMessage("the replay needs about 72 MiB more memory, but " + room + " free");
+                .hasMessage("the replay needs about 72 MiB more memory, but " + space + " free");
     }
 
     @Test
@@ -93,7 +93,7 @@ class ReplayMemoryTest implements ArchiveSource {
     }
 
     @Test
-    void aReplayStopsWhenTheRoomRunsOut() {
+    void aReplayStopsWhenTheSpaceRunsOut() {
         write("proc/self/cgroup", "0::/");
         write("sys/fs/cgroup/memory.max", 1L << 40);
         Replay replay = replay();

@@ -14,7 +14,7 @@ import io.raftd.sim.SeededRandom;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.Violation;
 import io.raftd.sim.files.FreeSpace;
-import io.raftd.text.Deed;
+import io.raftd.text.ManualAction;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -46,7 +46,7 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
                             .anyMatch(finding -> text(finding, "code").equals("NOT_FORMED"))) {
                 // No member can say who the members are.
                 goesOn = perform(
-                        Deed.START,
+                        ManualAction.START,
                         truth.world().nodes().stream()
                                 .filter(node -> node.hasJoined()
                                         && (node.server() == null || node.isPaused()))
@@ -69,7 +69,7 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
         }
     }
 
-    /** No deed names this step, so the operator goes by the text. */
+    /** No manual action names this step, so the operator goes by the text. */
     private void correctAddresses(Workstation.Result result) {
         for (SimNode node : truth.world().nodes()) {
             String said = result.json().toString();
@@ -97,18 +97,18 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
         boolean stuck = false;
         for (JsonObject step : steps) {
             if (text(step, "kind").equals(stuck ? "otherwise" : "next")) {
-                String deed = text(step, "deed").toUpperCase(Locale.ROOT);
-                if (deed.equals(Deed.RECOVER.name())) {
+                String manualAction = text(step, "deed").toUpperCase(Locale.ROOT);
+                if (manualAction.equals(ManualAction.RECOVER.name())) {
                     return false;
                 }
-                stuck = !deed.isEmpty()
+                stuck = !manualAction.isEmpty()
                         && !perform(
-                                Deed.valueOf(deed),
+                                ManualAction.valueOf(manualAction),
                                 strings(step, "nodes").stream()
                                         .map(truth.world()::node)
                                         .toList());
                 if (!stuck && !strings(step, "arguments").isEmpty()) {
-                    stuck = !run(strings(step, "arguments")) && deed.isEmpty();
+                    stuck = !run(strings(step, "arguments")) && manualAction.isEmpty();
                 }
             }
         }
@@ -157,15 +157,15 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
                         link.cut() && truth.answers(link.to()) && !truth.isInPlace(link.to()));
     }
 
-    /** Returns whether the deed could be done to at least one of the nodes. */
-    private boolean perform(Deed deed, List<SimNode> nodes) {
+    /** Returns whether the manual action could be done to at least one of the nodes. */
+    private boolean perform(ManualAction manualAction, List<SimNode> nodes) {
         boolean done = false;
         for (SimNode node : nodes) {
             if (truth.troubles().isScrapped(node)) {
                 continue;
             }
-            truth.world().timeline().add(node.id(), "deed: " + deed);
-            switch (deed) {
+            truth.world().timeline().add(node.id(), "deed: " + manualAction);
+            switch (manualAction) {
                 case START -> start(node);
 
                 case START_EMPTY -> {
@@ -192,7 +192,7 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
                 case SET_CLOCK -> node.clocks().wallOffset(0);
                 case RECOVER -> throw new IllegalArgumentException("a recovery ends the run");
             }
-            done |= deed != Deed.START || node.isUp() && !isEmpty(node);
+            done |= manualAction != ManualAction.START || node.isUp() && !isEmpty(node);
         }
         pause(SECOND / 10);
         return done;

@@ -89,7 +89,7 @@ final class CommandCheck {
         // A joint change ends by itself, and was approved before the troubles since.
         int changesBefore =
                 changes + (truth.configurations().anyMatch(Configuration::isJoint) ? 1 : 0);
-        boolean hadRoom = world.leader() != null && !isFull();
+        boolean hadSpace = world.leader() != null && !isFull();
         List<Member> voters = truth.voters();
         boolean tookWrites = ElectionInvariants.isMajority(
                 truth.committed(),
@@ -131,7 +131,7 @@ final class CommandCheck {
                 checkCommits(result);
             }
             Violation.unless(
-                    !hadRoom || !isFull() || !truth.troubles().wereSteadyAt(startedAt),
+                    !hadSpace || !isFull() || !truth.troubles().wereSteadyAt(startedAt),
                     "Approved is not safe: a member is too small after %s",
                     result);
         }

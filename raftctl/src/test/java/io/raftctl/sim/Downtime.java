@@ -278,13 +278,13 @@ final class Downtime {
                                     && follows(node, leader)
                                     && !node.isDiskHung()
                                     && canBeFed(node, leader)
-                                    && !lacksRoom(node, leader)
+                                    && !lacksSpace(node, leader)
                                     && !truth.isLogFull(node);
                         });
     }
 
     /** A node refuses entries for a while before it raises its alarm. */
-    private static boolean lacksRoom(SimNode node, SimNode leader) {
+    private static boolean lacksSpace(SimNode node, SimNode leader) {
         long commit = status(leader).log().commitIndex();
         return node.files().space().isFull()
                 && status(node).log().lastIndex() <= commit

@@ -130,7 +130,7 @@ public final class Accounts {
                 ? new Grants(KeyRanges.NONE, KeyRanges.NONE)
                 : grants.computeIfAbsent(
                         name,
-                        same -> new Grants(
+                        _ -> new Grants(
                                 keysExcept(Permission.Type.WRITE, user),
                                 keysExcept(Permission.Type.READ, user)));
     }

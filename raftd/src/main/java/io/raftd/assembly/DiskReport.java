@@ -23,12 +23,12 @@ record DiskReport(DataDirectory storage) {
         if (archive != null) {
             status.getArchiveBuilder()
                     .setBaseIndex(archive.baseIndex())
-                    .setReachMs(archive.reachMs())
+                    .setReachMs(archive.retentionMs())
                     .setWantedMs(archive.wantedMs())
                     .setBytes(archive.bytes())
-                    .setRoomBytes(archive.roomBytes())
+                    .setRoomBytes(archive.spaceBytes())
                     .setDiskLimits(archive.diskLimits())
-                    .setLacksRoom(archive.lacksRoom())
+                    .setLacksRoom(archive.lacksSpace())
                     .setMountedApart(archive.mountedApart());
         }
         LogUsage log = storage.stats();
@@ -68,9 +68,9 @@ record DiskReport(DataDirectory storage) {
         }
         DiskPlan plan = plans.tightest();
         Archive.Usage archive = storage.archive().usage();
-        long archiveLimit = archive == null ? plans.archive().archiveLimit() : archive.roomBytes();
+        long archiveLimit = archive == null ? plans.archive().archiveLimit() : archive.spaceBytes();
         return Optional.of(DiskUsage.newBuilder()
-                .setRoomBytes(plan.room())
+                .setRoomBytes(plan.space())
                 .setFreeBytes(plan.freeBytes())
                 .setNeededBytes(plan.neededBytes())
                 .setReserveBytes(plan.reserve())

@@ -81,7 +81,7 @@ public record StoredData(
             return open(
                     files,
                     options,
-                    (history, empty) -> LogRebuild.await(
+                    (history, _) -> LogRebuild.await(
                             files, failure, options.directory, options.uuids, history));
         }
     }

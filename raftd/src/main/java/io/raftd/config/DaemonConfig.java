@@ -303,7 +303,7 @@ public record DaemonConfig(
     /** Parses the value of {@code --data}. */
     public static Path data(SettingValues options) {
         Path data = options.path(Setting.DATA);
-        return options.get(Setting.DATA, text -> FileNames.data(data));
+        return options.get(Setting.DATA, _ -> FileNames.data(data));
     }
 
     /** Throws ExitException if the start would miss the node's data. */

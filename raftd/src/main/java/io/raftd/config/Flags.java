@@ -305,7 +305,7 @@ public final class Flags {
 
     private static ExitException explain(ParameterException e) {
         if (e instanceof MissingParameterException missing
-                && missing.getMissing().get(0) instanceof OptionSpec option) {
+                && missing.getMissing().getFirst() instanceof OptionSpec option) {
             return ExitException.usage(
                     option.longestName() + " needs a value",
                     option.longestName() + " " + option.paramLabel());

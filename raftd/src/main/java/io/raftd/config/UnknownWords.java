@@ -39,7 +39,7 @@ final class UnknownWords {
 
     /** Returns the arguments with the first unknown word translated, or null. */
     static @Nullable List<String> translate(List<String> args, List<String> unknown) {
-        int at = unknown.isEmpty() ? -1 : args.indexOf(unknown.get(0));
+        int at = unknown.isEmpty() ? -1 : args.indexOf(unknown.getFirst());
         String name = at < 0 ? "" : nameOf(args.get(at));
         String ours = SPELLINGS.get(name);
         // The launcher has chosen the JVM's flags by the verb, so only the first word may be one.
@@ -52,7 +52,7 @@ final class UnknownWords {
     }
 
     static ExitException explain(List<String> args, List<String> unknown) {
-        String word = unknown.isEmpty() ? "" : nameOf(unknown.get(0));
+        String word = unknown.isEmpty() ? "" : nameOf(unknown.getFirst());
         boolean isOption = word.startsWith("-");
         String problem = (isOption ? "no option '" : "unexpected argument '") + word + "'";
         if (!isOption && new File(word, Identity.FILE).exists()) {

@@ -221,7 +221,7 @@ final class AuthService {
         if (flaw != null) {
             call.authorize(request, () -> call.fail(flaw));
         } else {
-            call.ask(request, response -> call.backend().authorizer().catchUp(call::replyEmpty));
+            call.ask(request, _ -> call.backend().authorizer().catchUp(call::replyEmpty));
         }
     }
 }

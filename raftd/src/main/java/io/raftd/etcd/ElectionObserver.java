@@ -90,7 +90,7 @@ final class ElectionObserver implements RpcListener, Watcher {
     }
 
     @Override
-    public void onRoom() {
+    public void onSpace() {
         feed.resume();
     }
 

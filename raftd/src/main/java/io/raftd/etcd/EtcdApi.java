@@ -181,7 +181,7 @@ public final class EtcdApi implements RpcApi {
         if (!backend.hasLeader() && call.requiresLeader() && !mayWait) {
             backend.router().countLeaderless(typeOf(method));
             call.fail(EtcdErrors.NO_LEADER);
-            return request -> {};
+            return _ -> {};
         }
         RpcListener listener = methods.serve(call);
         if (method.kind() != Kind.UNARY) {

@@ -56,9 +56,11 @@ record EtcdCall(
         reply(EmptyResponse.newBuilder().setHeader(backend.header()).build());
     }
 
-    /** Returns a feed for watches that send to this call. It must be resumed when there is room. */
+    /**
+     * Returns a feed for watches that send to this call. It must be resumed when there is space.
+     */
     WatchFeed watchFeed() {
-        return backend.watches().feed(rpc::submit, () -> rpc.hasRoom(Scheduler.SLICE));
+        return backend.watches().feed(rpc::submit, () -> rpc.hasSpace(Scheduler.SLICE));
     }
 
     ResponseHeader header(long revision) {
@@ -110,7 +112,7 @@ record EtcdCall(
 
     /** Runs an action if the caller may send a request, and otherwise fails the call. */
     void authorize(Request request, Runnable action) {
-        backend.router().authorize(caller, request, ifOk((response, body) -> action.run()));
+        backend.router().authorize(caller, request, ifOk((_, _) -> action.run()));
     }
 
     /** Runs an action if the caller has what a call without keys needs. */
@@ -119,7 +121,7 @@ record EtcdCall(
         String name = path.substring(path.lastIndexOf('/') + 1);
         Runnable answered = rpc.holdMemory();
         backend.authorizer()
-                .check(caller, now -> Permissions.denial(now, need, name), (now, denial) -> {
+                .check(caller, now -> Permissions.denial(now, need, name), (_, denial) -> {
                     if (denial == null) {
                         action.run();
                     } else {

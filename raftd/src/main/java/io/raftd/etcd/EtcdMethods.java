@@ -113,7 +113,7 @@ final class EtcdMethods {
         unary(
                 lease + "Leases",
                 LeaseLeasesRequest.getDefaultInstance(),
-                (call, request) -> LeaseLists.leases(call),
+                (call, _) -> LeaseLists.leases(call),
                 "/v3/lease/leases",
                 "/v3/kv/lease/leases");
         add(
@@ -134,7 +134,7 @@ final class EtcdMethods {
         unary(
                 maintenance + "Status",
                 StatusRequest.getDefaultInstance(),
-                needing(Need.LOGIN, (call, request) -> ClusterService.status(call)),
+                needing(Need.LOGIN, (call, _) -> ClusterService.status(call)),
                 "/v3/maintenance/status");
         unary(
                 maintenance + "Alarm",
@@ -150,7 +150,7 @@ final class EtcdMethods {
         unary(
                 maintenance + "Hash",
                 EmptyRequest.getDefaultInstance(),
-                (call, request) -> HashService.hash(call, 0, false),
+                (call, _) -> HashService.hash(call, 0, false),
                 "/v3/maintenance/hash");
         unary(
                 maintenance + "HashKV",
@@ -161,7 +161,7 @@ final class EtcdMethods {
         unary(
                 maintenance + "Defragment",
                 EmptyRequest.getDefaultInstance(),
-                needing(Need.MANAGEMENT, (call, request) -> call.replyEmpty()),
+                needing(Need.MANAGEMENT, (call, _) -> call.replyEmpty()),
                 "/v3/maintenance/defragment");
     }
 
@@ -217,7 +217,7 @@ final class EtcdMethods {
     }
 
     private void auth(String method, String json, Consumer<EtcdCall> service) {
-        auth(method, json, EmptyRequest.getDefaultInstance(), (call, none) -> service.accept(call));
+        auth(method, json, EmptyRequest.getDefaultInstance(), (call, _) -> service.accept(call));
     }
 
     private <T extends Message> void auth(

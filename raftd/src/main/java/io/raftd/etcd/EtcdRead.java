@@ -3,7 +3,7 @@ package io.raftd.etcd;
 import com.google.protobuf.Message;
 import io.raftd.capacity.work.Job;
 import io.raftd.capacity.work.MemorySemaphore;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.etcd.rpc.LargeMessage;
 import io.raftd.etcd.rpc.RpcResponse;
 import io.raftd.etcd.rpc.RpcResponse.Small;
@@ -21,7 +21,7 @@ final class EtcdRead implements Job {
     /** The size of the items up to which an answer is built in memory. */
     private static final int SMALL_BYTES = 32 << 10;
 
-    /** The same while the connection has no room. */
+    /** The same while the connection has no space. */
     private static final int TINY_BYTES = 512;
 
     /** The memory that a sort may use without waiting for it. */
@@ -30,7 +30,7 @@ final class EtcdRead implements Job {
     /** An answer that needs some work before it can be sent. */
     interface Answer {
         /** Continues the work, which ends with {@link #send} or {@link #fail}. */
-        void prepare(Quota quota);
+        void prepare(WorkBudget budget);
     }
 
     final EtcdCall call;
@@ -61,11 +61,11 @@ final class EtcdRead implements Job {
     static void whenDue(
             EtcdCall call, @Nullable Consumer<Message> consumer, Function<EtcdRead, Answer> begin) {
         Runnable release = call.rpc().holdMemory();
-        call.rpc().submit(quota -> {
+        call.rpc().submit(budget -> {
             EtcdRead read = new EtcdRead(call, consumer);
             release.run();
             read.answer = begin.apply(read);
-            if (read.run(quota)) {
+            if (read.run(budget)) {
                 call.rpc().submit(read);
             }
             return false;
@@ -78,17 +78,17 @@ final class EtcdRead implements Job {
     }
 
     @Override
-    public boolean run(Quota quota) {
+    public boolean run(WorkBudget budget) {
         waiting = false;
         // A consumer gets its answer even if the client has gone, because it may have to clean up.
         if (answer == null || consumer == null && !call.rpc().isOpen()) {
             close();
             return false;
         }
-        if (consumer == null && !call.rpc().hasRoom(SMALL_BYTES)) {
+        if (consumer == null && !call.rpc().hasSpace(SMALL_BYTES)) {
             smallBytes = Math.min(smallBytes, TINY_BYTES);
         }
-        answer.prepare(quota);
+        answer.prepare(budget);
         return answer != null && !waiting;
     }
 

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  *
  * <p>The writes of one client must keep their order, so those that are unanswered are all in one
  * lane. A write of another size waits until they are answered, and then takes its own lane. To save
- * that round trip, a smaller write follows them if their lane has room, or if it stands before
+ * that round trip, a smaller write follows them if their lane has space, or if it stands before
  * another write for that lane.
  */
 final class Forwarder {
@@ -66,7 +66,7 @@ final class Forwarder {
         if (closed) {
             LeaderConnection.fail(call.receiver(), ErrorCode.NO_LEADER);
         } else {
-            lanes.computeIfAbsent(lane, first -> connect.get()).send(call);
+            lanes.computeIfAbsent(lane, _ -> connect.get()).send(call);
         }
     }
 
@@ -151,13 +151,13 @@ final class Forwarder {
             lane = sent.isEmpty() ? own : lane;
             return own == lane
                     || own.compareTo(lane) < 0
-                            && (heldFor.getOrDefault(lane, 0) > 0 || hasRoom())
+                            && (heldFor.getOrDefault(lane, 0) > 0 || hasSpace())
                             && sent.stream().anyMatch(Sent::isWanted);
         }
 
-        private boolean hasRoom() {
+        private boolean hasSpace() {
             LeaderConnection connection = lanes.get(lane);
-            return connection != null && connection.hasRoom();
+            return connection != null && connection.hasSpace();
         }
 
         /** Passes on the answer to a write, and then sends those that have waited for it. */

@@ -1,6 +1,6 @@
 package io.raftd.etcd;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.etcd.rpc.RpcResponse.Small;
 import io.raftd.etcd.wire.HashResponse;
 import io.raftd.keys.KeyRange;
@@ -46,19 +46,19 @@ final class HashService implements EtcdRead.Answer {
         Declined declined = revision == read.reader.revision() ? null : read.reader.check(revision);
         return declined == null
                 ? new HashService(read, revision, detailed)
-                : quota -> read.fail(EtcdErrors.of(declined));
+                : _ -> read.fail(EtcdErrors.of(declined));
     }
 
     @Override
-    public void prepare(Quota quota) {
+    public void prepare(WorkBudget budget) {
         while (!keys.isDone()) {
-            if (quota.isUsedUp()) {
+            if (budget.isUsedUp()) {
                 return;
             }
-            KeyCursor key = keys.next(quota);
+            KeyCursor key = keys.next(budget);
             if (key != null) {
                 byte[] encoded = KvTranslation.pair(key.item()).build().toByteArray();
-                quota.spend(encoded.length);
+                budget.spend(encoded.length);
                 hash.update(encoded);
             }
         }

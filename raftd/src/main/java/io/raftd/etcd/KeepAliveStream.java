@@ -46,7 +46,7 @@ final class KeepAliveStream implements RpcListener {
     }
 
     @Override
-    public void onRoom() {
+    public void onSpace() {
         advance();
     }
 
@@ -54,7 +54,7 @@ final class KeepAliveStream implements RpcListener {
         RpcCall rpc = call.rpc();
         if (!renewing && queued.isEmpty() && halfClosed) {
             rpc.close(RpcStatus.OK);
-        } else if (!renewing && !queued.isEmpty() && rpc.isOpen() && rpc.hasRoom(0)) {
+        } else if (!renewing && !queued.isEmpty() && rpc.isOpen() && rpc.hasSpace(0)) {
             List<Long> ids = queued;
             queued = new ArrayList<>();
             renewing = true;

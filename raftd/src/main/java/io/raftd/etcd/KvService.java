@@ -55,15 +55,15 @@ final class KvService {
         long revision = request.getRevision() > 0 ? request.getRevision() : newest;
         Declined declined = revision == newest ? null : read.reader.check(revision);
         if (declined != null) {
-            return quota -> read.fail(EtcdErrors.of(declined));
+            return _ -> read.fail(EtcdErrors.of(declined));
         }
         KeyRange keys = new KeyRange(
                 request.getKey().toByteArray(), request.getRangeEnd().toByteArray());
         RangeSelection selection =
                 new RangeSelection(read, request, KeySource.at(read.reader, revision, keys), true);
         ResponseHeader header = read.call.header(newest);
-        return quota -> {
-            if (selection.prepare(quota)) {
+        return budget -> {
+            if (selection.prepare(budget)) {
                 read.send(selection.response(header));
             }
         };
@@ -156,7 +156,7 @@ final class KvService {
         // node has applied it. A barrier waits until this node has caught up.
         call.ask(
                 Request.newBuilder().setHistory(op).build(),
-                compacted -> call.whenCurrent(() -> call.reply(CompactionResponse.newBuilder()
+                _ -> call.whenCurrent(() -> call.reply(CompactionResponse.newBuilder()
                         .setHeader(call.backend().header())
                         .build())));
     }

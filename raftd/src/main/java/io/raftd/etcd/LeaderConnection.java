@@ -123,7 +123,7 @@ final class LeaderConnection implements ForwardingLink.Receiver {
     }
 
     /** Returns whether another request would go to the leader at once. */
-    boolean hasRoom() {
+    boolean hasSpace() {
         return waiting.isEmpty() && fitsWindow(clock.getAsLong());
     }
 

@@ -46,7 +46,7 @@ final class LeaseLists {
         }
         LeaseSight sight = sight(read);
         if (withKeys && !sight.lists(view, id)) {
-            return quota -> read.fail(EtcdErrors.DENIED);
+            return _ -> read.fail(EtcdErrors.DENIED);
         }
         byte[] first = lease != null && withKeys ? view.keyAfter(id, new byte[0]) : null;
         LongField<ByteString> keys = new LongField<>(
@@ -56,8 +56,8 @@ final class LeaseLists {
                     return sight.shows(key) ? unsafeWrap(key) : null;
                 }),
                 ByteString::size);
-        return quota -> {
-            if (keys.collect(quota)) {
+        return budget -> {
+            if (keys.collect(budget)) {
                 read.send(keys.response(
                         response,
                         LeaseTimeToLiveResponse.KEYS_FIELD_NUMBER,
@@ -102,9 +102,9 @@ final class LeaseLists {
                                     .build();
                         }),
                 LeaseStatus::getSerializedSize);
-        return quota -> {
+        return budget -> {
             if (read.reserveSort(count * (SortedWalk.ENTRY_BYTES + Long.BYTES), true)
-                    && leases.collect(quota)) {
+                    && leases.collect(budget)) {
                 read.send(leases.response(
                         response,
                         LeaseLeasesResponse.LEASES_FIELD_NUMBER,

@@ -1,7 +1,7 @@
 package io.raftd.etcd;
 
 import com.google.protobuf.Message;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.etcd.rpc.LargeMessage;
 import io.raftd.etcd.rpc.RpcResponse;
 import io.raftd.etcd.rpc.RpcResponse.Small;
@@ -35,19 +35,19 @@ final class LongField<T> {
         this.size = size;
     }
 
-    /** Continues until the quota is used up. Returns whether it is known if the field is short. */
-    boolean collect(Quota quota) {
+    /** Continues until the budget is used up. Returns whether it is known if the field is short. */
+    boolean collect(WorkBudget budget) {
         while (collected != null && !ended) {
-            if (quota.isUsedUp()) {
+            if (budget.isUsedUp()) {
                 return false;
             }
             walk = walk == null ? walks.get() : walk;
-            T element = walk.isDone() ? null : walk.next(quota);
+            T element = walk.isDone() ? null : walk.next(budget);
             ended = walk.isDone();
             walk = ended ? null : walk;
             if (element != null) {
-                int bytes = Quota.KEY + size.applyAsInt(element);
-                quota.spend(bytes);
+                int bytes = WorkBudget.KEY + size.applyAsInt(element);
+                budget.spend(bytes);
                 collected.add(element);
                 if (!read.keeps(bytes)) {
                     collected = null;
@@ -78,9 +78,9 @@ final class LongField<T> {
             Walk<T> pass = walks.get();
             return new LargeMessage.Elements() {
                 @Override
-                public @Nullable Object next(Quota quota) {
-                    T element = pass.next(quota);
-                    quota.spendCopying(element == null ? 0 : size.applyAsInt(element));
+                public @Nullable Object next(WorkBudget budget) {
+                    T element = pass.next(budget);
+                    budget.spendCopying(element == null ? 0 : size.applyAsInt(element));
                     return element;
                 }
 

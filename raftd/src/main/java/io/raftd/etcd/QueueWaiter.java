@@ -136,7 +136,7 @@ final class QueueWaiter implements RpcListener, Watcher, Contender.Call {
                         request,
                         request,
                         call.backend()::hasLeader,
-                        (response, body) -> then.run());
+                        (_, _) -> then.run());
     }
 
     private void stopWatching() {

@@ -1,6 +1,6 @@
 package io.raftd.etcd;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.etcd.rpc.RpcResponse;
 import io.raftd.etcd.wire.KeyValuePair;
 import io.raftd.etcd.wire.RangeRequest;
@@ -45,20 +45,20 @@ final class RangeSelection {
     }
 
     /** Continues as {@link EtcdRead.Answer#prepare} does. Returns whether a response can be had. */
-    boolean prepare(Quota quota) {
+    boolean prepare(WorkBudget budget) {
         if (request.getRangeEnd().isEmpty() && !request.getCountOnly() && !isFiltered()) {
             // The most common read needs no second search to count its one key.
-            return pairs.collect(quota);
+            return pairs.collect(budget);
         }
         counting = counting == null ? source.count() : counting;
         while (!counting.isDone()) {
-            if (quota.isUsedUp()) {
+            if (budget.isUsedUp()) {
                 return false;
             }
-            count = Objects.requireNonNullElse(counting.next(quota), 0L);
+            count = Objects.requireNonNullElse(counting.next(budget), 0L);
         }
         return request.getCountOnly()
-                || (!isSorted() || read.reserveSort(sortBytes(), alone)) && pairs.collect(quota);
+                || (!isSorted() || read.reserveSort(sortBytes(), alone)) && pairs.collect(budget);
     }
 
     private long sortBytes() {

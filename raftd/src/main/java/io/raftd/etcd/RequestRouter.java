@@ -38,7 +38,7 @@ public final class RequestRouter {
     private static final long MAX_BACKOFF_MS = 50;
 
     /** How long a former leader may take to answer the requests that it still has. */
-    private static final long HANDOVER_MS = 300;
+    private static final long LEADERSHIP_TRANSFER_MS = 300;
 
     private final Node node;
     private final ReplicaId self;
@@ -142,7 +142,7 @@ public final class RequestRouter {
 
     private void leaveFormerLeader() {
         if (route != null && !route.leader.equals(node.leader())) {
-            loop.schedule(route.forwarder::close, HANDOVER_MS, TimeUnit.MILLISECONDS);
+            loop.schedule(route.forwarder::close, LEADERSHIP_TRANSFER_MS, TimeUnit.MILLISECONDS);
             route = null;
         }
     }

@@ -42,7 +42,7 @@ final class SnapshotStream implements RpcListener {
     public void onRequest(Message request) {
         Runnable take = () -> take(call.backend().status().log().appliedIndex());
         if (call.backend().hasLeader()) {
-            call.catching(noQuorum -> take.run()).whenCurrent(take);
+            call.catching(_ -> take.run()).whenCurrent(take);
         } else {
             take.run();
         }
@@ -65,21 +65,21 @@ final class SnapshotStream implements RpcListener {
                 Request.newBuilder()
                         .setSnapshotTake(SnapshotTake.newBuilder().setEnough(index))
                         .build(),
-                (response, body) -> {
+                (response, _) -> {
                     snapshot = response.getSnapshotTaken();
-                    onRoom();
+                    onSpace();
                 });
     }
 
     @Override
-    public void onRoom() {
-        if (call.rpc().isOpen() && call.rpc().hasRoom(CHUNK_BYTES)) {
+    public void onSpace() {
+        if (call.rpc().isOpen() && call.rpc().hasSpace(CHUNK_BYTES)) {
             SnapshotRead.Builder read = SnapshotRead.newBuilder()
                     .setIndex(snapshot.getIndex())
                     .setTerm(snapshot.getTerm())
                     .setOffset(offset)
                     .setMaxBytes(CHUNK_BYTES);
-            ask(Request.newBuilder().setSnapshotRead(read).build(), (response, body) -> send(body));
+            ask(Request.newBuilder().setSnapshotRead(read).build(), (_, body) -> send(body));
         }
     }
 
@@ -88,7 +88,7 @@ final class SnapshotStream implements RpcListener {
         offset += chunk.length;
         call.rpc().send(response(chunk));
         if (offset < snapshot.getBytes() && chunk.length > 0) {
-            onRoom();
+            onSpace();
         } else if (sha.hex().equals(snapshot.getDigest())) {
             call.reply(response(SectorPadding.append(sha, offset)));
         } else {

@@ -3,7 +3,7 @@ package io.raftd.etcd;
 import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 import static java.util.Objects.requireNonNull;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.etcd.rpc.LargeMessage;
 import io.raftd.etcd.rpc.SharedElements;
 import io.raftd.etcd.wire.KeyValuePair;
@@ -114,7 +114,7 @@ final class StreamedWatch implements Watcher {
                 && now - sentAt >= PROGRESS_NS
                 && requireNonNull(watch).isCurrent()
                 && !startsAfter(through())
-                && call.rpc().hasRoom(0)) {
+                && call.rpc().hasSpace(0)) {
             send(WatchResponse.newBuilder(), through());
         }
     }
@@ -180,8 +180,8 @@ final class StreamedWatch implements Watcher {
         }
 
         @Override
-        public @Nullable Object next(Quota quota) {
-            page = revision.pageAfter(page, quota);
+        public @Nullable Object next(WorkBudget budget) {
+            page = revision.pageAfter(page, budget);
             if (page == null) {
                 throw new LargeMessage.Lost(EtcdErrors.REVISION_GONE);
             }

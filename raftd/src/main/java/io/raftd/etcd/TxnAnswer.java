@@ -2,7 +2,7 @@ package io.raftd.etcd;
 
 import com.google.protobuf.Message;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.etcd.rpc.LargeMessage;
 import io.raftd.etcd.rpc.RpcResponse;
 import io.raftd.etcd.rpc.RpcResponse.Small;
@@ -73,8 +73,8 @@ final class TxnAnswer {
     }
 
     /** Continues as {@link EtcdRead.Answer#prepare} does. Returns whether a response can be had. */
-    boolean prepare(Quota quota) {
-        while (prepared < selections.size() && selections.get(prepared).prepare(quota)) {
+    boolean prepare(WorkBudget budget) {
+        while (prepared < selections.size() && selections.get(prepared).prepare(budget)) {
             prepared++;
         }
         return prepared == selections.size();

@@ -1,7 +1,7 @@
 package io.raftd.etcd;
 
 import com.google.protobuf.Message;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.etcd.rpc.RpcResponse.Small;
 import io.raftd.etcd.wire.ResponseHeader;
 import io.raftd.etcd.wire.TxnRequest;
@@ -73,8 +73,8 @@ final class TxnCall {
         }
 
         @Override
-        public void prepare(Quota quota) {
-            if (decided == null && comparisons.advance(quota)) {
+        public void prepare(WorkBudget budget) {
+            if (decided == null && comparisons.advance(budget)) {
                 TxnResult outcome = comparisons.outcome();
                 TxnSources sources = new TxnSources(transaction, outcome);
                 Declined declined = sources.check(read.reader);
@@ -85,7 +85,7 @@ final class TxnCall {
                 decided = answer(read, outcome, sources);
             }
             if (decided != null) {
-                decided.prepare(quota);
+                decided.prepare(budget);
             }
         }
     }
@@ -93,8 +93,8 @@ final class TxnCall {
     private EtcdRead.Answer answer(EtcdRead read, TxnResult outcome, TxnSources sources) {
         TxnAnswer answer = new TxnAnswer(request, outcome, read, sources.open(read.reader));
         ResponseHeader header = call.header(outcome.getRevision());
-        return quota -> {
-            if (answer.prepare(quota)) {
+        return budget -> {
+            if (answer.prepare(budget)) {
                 read.send(answer.response(header, single));
             }
         };

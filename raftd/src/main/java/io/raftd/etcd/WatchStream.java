@@ -5,7 +5,7 @@ import com.google.protobuf.Message;
 import io.netty.util.concurrent.Future;
 import io.raftd.capacity.clients.ClientMeter;
 import io.raftd.capacity.clients.Pools;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.etcd.rpc.RpcListener;
 import io.raftd.etcd.wire.WatchCreateRequest;
 import io.raftd.etcd.wire.WatchRequest;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WatchStream implements RpcListener {
     /** Creating and confirming a watch takes about as long as visiting this many keys. */
-    private static final int REQUEST_WORK = 128 * Quota.KEY;
+    private static final int REQUEST_WORK = 128 * WorkBudget.KEY;
 
     private static final long NO_WATCH = -1;
     private static final long PROGRESS_RETRY_MS = 20;
@@ -104,7 +104,7 @@ final class WatchStream implements RpcListener {
                 // Like etcd, ignore the kinds of request that only newer clients know.
             }
         }
-        call.rpc().pauseInput(!call.rpc().hasRoom(0));
+        call.rpc().pauseInput(!call.rpc().hasSpace(0));
     }
 
     /** The stream reads nothing while the node catches up to confirm a denial. */
@@ -113,12 +113,12 @@ final class WatchStream implements RpcListener {
                 request.getKey().isEmpty() ? ZERO : request.getKey(), request.getRangeEnd());
         if (call.mayStillWatch(span)) {
             create(request, span);
-            call.rpc().pauseInput(!call.rpc().hasRoom(0));
+            call.rpc().pauseInput(!call.rpc().hasSpace(0));
         } else {
             authorizing = true;
             call.rpc().pauseInput(true);
             Runnable decide = () -> decideWhenFree(request, span);
-            call.catching(denied -> decide.run()).authorize(Permissions.watch(span), decide);
+            call.catching(_ -> decide.run()).authorize(Permissions.watch(span), decide);
         }
     }
 
@@ -127,7 +127,7 @@ final class WatchStream implements RpcListener {
         if (!call.rpc().isOpen()) {
             return;
         }
-        if (betweenFragments || !call.rpc().hasRoom(0)) {
+        if (betweenFragments || !call.rpc().hasSpace(0)) {
             backend.loop()
                     .schedule(
                             () -> decideWhenFree(request, span),
@@ -259,7 +259,7 @@ final class WatchStream implements RpcListener {
         if (through.getMin() >= progressDue
                 && through.getMin() == through.getMax()
                 && !betweenFragments
-                && call.rpc().hasRoom(0)) {
+                && call.rpc().hasSpace(0)) {
             progressDue = 0;
             call.rpc()
                     .send(response(NO_WATCH)
@@ -278,7 +278,7 @@ final class WatchStream implements RpcListener {
     }
 
     @Override
-    public void onRoom() {
+    public void onSpace() {
         call.rpc().pauseInput(betweenFragments || authorizing);
         feed.resume();
     }

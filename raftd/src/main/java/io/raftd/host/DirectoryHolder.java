@@ -84,7 +84,7 @@ record DirectoryHolder(
 
     private static boolean isLock(Path file) {
         return file.getParent() != null
-                && DirectoryLock.files(file.getParent()).get(0).equals(file);
+                && DirectoryLock.files(file.getParent()).getFirst().equals(file);
     }
 
     /** Returns the node that ran on a directory before that was moved or deleted, or null. */
@@ -102,7 +102,7 @@ record DirectoryHolder(
     }
 
     private static boolean wasLockOf(Path directory, Path descriptor) throws IOException {
-        Path lock = DirectoryLock.files(directory).get(0);
+        Path lock = DirectoryLock.files(directory).getFirst();
         Path target = LocalProcess.target(descriptor);
         RunState state = target.endsWith(directory.relativize(lock)) ? noteOf(descriptor) : null;
         return target.equals(lock)

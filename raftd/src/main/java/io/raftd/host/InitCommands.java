@@ -33,12 +33,12 @@ public final class InitCommands {
 
     private final Flags.Invocation invocation;
     private final NodeLookup lookup;
-    private final Answer answer;
+    private final VerbOutput answer;
 
     /** An exit code, and the text that explains it. */
     private record Outcome(int exit, String text) {}
 
-    public InitCommands(Flags.Invocation invocation, Answer answer) {
+    public InitCommands(Flags.Invocation invocation, VerbOutput answer) {
         this.invocation = invocation;
         this.lookup = new NodeLookup(invocation);
         this.answer = answer;

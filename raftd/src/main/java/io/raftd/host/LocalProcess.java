@@ -57,7 +57,7 @@ record LocalProcess(ProcessHandle handle) {
         return words("environ").stream()
                 .map(entry -> entry.split("=", 2))
                 .filter(parts -> parts.length == 2)
-                .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1], (a, b) -> a));
+                .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1], (a, _) -> a));
     }
 
     Optional<Path> workingDirectory() {

@@ -90,8 +90,8 @@ public final class NodeLookup {
             return named;
         }
         List<DirectoryHolder> candidates = startedWith(file);
-        if (candidates.size() == 1 && repeatsIdentity(candidates.get(0).commandLine())) {
-            return candidates.get(0);
+        if (candidates.size() == 1 && repeatsIdentity(candidates.getFirst().commandLine())) {
+            return candidates.getFirst();
         }
         if (!candidates.isEmpty()) {
             throw ExitException.usage(

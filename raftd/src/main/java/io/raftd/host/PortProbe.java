@@ -43,7 +43,7 @@ public final class PortProbe {
                 return welcome.getNode();
             }
             X509Certificate presented =
-                    CertificateProbe.fetch(address, TIMEOUT_MS).get(0);
+                    CertificateProbe.fetch(address, TIMEOUT_MS).getFirst();
             return Objects.requireNonNullElse(
                     CertificateClaims.of(presented).node(), Certificates.name(presented));
         } catch (IOException notRaftd) {

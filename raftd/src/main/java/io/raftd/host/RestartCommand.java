@@ -22,7 +22,10 @@ import java.util.List;
  * this process can take its place.
  */
 public record RestartCommand(
-        Flags.Invocation invocation, SettingValues options, DaemonConfig config, Answer answer) {
+        Flags.Invocation invocation,
+        SettingValues options,
+        DaemonConfig config,
+        VerbOutput answer) {
 
     /**
      * Stops the node if it runs. Throws ExitException, and leaves it running, if the start would

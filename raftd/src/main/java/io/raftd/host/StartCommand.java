@@ -34,11 +34,11 @@ public final class StartCommand {
 
     private final DaemonConfig config;
     private final SettingValues options;
-    private final Answer answer;
+    private final VerbOutput answer;
     private Polling polling = new Polling(TIMEOUT);
     private boolean waited;
 
-    public StartCommand(DaemonConfig config, SettingValues options, Answer answer) {
+    public StartCommand(DaemonConfig config, SettingValues options, VerbOutput answer) {
         this.answer = answer;
         this.options = options;
         this.config = config;

@@ -28,9 +28,9 @@ public final class StopCommand {
     private final NodeLookup lookup;
     private final Duration timeout;
     private final boolean force;
-    private final Answer answer;
+    private final VerbOutput answer;
 
-    public StopCommand(NodeLookup lookup, Flags.Invocation invocation, Answer answer) {
+    public StopCommand(NodeLookup lookup, Flags.Invocation invocation, VerbOutput answer) {
         this.lookup = lookup;
         this.timeout = invocation.timeout();
         this.force = invocation.force();

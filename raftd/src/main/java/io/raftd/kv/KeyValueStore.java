@@ -2,14 +2,14 @@ package io.raftd.kv;
 
 import static java.util.Objects.requireNonNull;
 
-import io.raftd.capacity.work.Quota;
-import io.raftd.kv.apply.CommandTasks;
+import io.raftd.capacity.work.WorkBudget;
+import io.raftd.kv.apply.CommandDispatcher;
 import io.raftd.kv.apply.LeaseForecast;
 import io.raftd.kv.apply.Queries;
 import io.raftd.kv.apply.Restores;
+import io.raftd.kv.apply.ResumableTask;
 import io.raftd.kv.apply.StagedRestore;
 import io.raftd.kv.apply.StateGrowth;
-import io.raftd.kv.apply.Task;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.CommandResult;
@@ -58,14 +58,14 @@ public final class KeyValueStore implements StateMachine {
     private final KeySpace keys;
     private final Restores restores;
     private Sessions sessions;
-    private final CommandTasks runner;
+    private final CommandDispatcher runner;
     private final HistorySpace space;
     private final StoreHeap heap;
     private final List<StoreSnapshot> snapshots = new ArrayList<>(1);
     private HistoryPolicy policy = HistoryPolicy.DEFAULT;
 
     /** The entry that has paused, or null between two entries. */
-    private @Nullable Task<CommandResult> applying;
+    private @Nullable ResumableTask<CommandResult> applying;
 
     /** What the store reports about itself once it is discarded. */
     private @Nullable QueryResult lastTotals;
@@ -95,7 +95,7 @@ public final class KeyValueStore implements StateMachine {
         this.keys = keys;
         this.restores = restores;
         this.sessions = sessions;
-        runner = new CommandTasks(keys, restores);
+        runner = new CommandDispatcher(keys, restores);
         keys.history().limitHeap(() -> heap.spare(usedBytes() + snapshotBytes()));
         keys.history().leaveSpare(heap.leastSpare());
         keys.pauseWhile(this::waitsForSnapshot);
@@ -210,27 +210,27 @@ public final class KeyValueStore implements StateMachine {
      */
     @Override
     public CommandResult apply(Entry entry) {
-        return requireNonNull(apply(entry, new Quota(Long.MAX_VALUE)));
+        return requireNonNull(apply(entry, new WorkBudget(Long.MAX_VALUE)));
     }
 
     @Override
-    public @Nullable CommandResult apply(Entry entry, Quota quota) {
-        Task<CommandResult> task = applying;
+    public @Nullable CommandResult apply(Entry entry, WorkBudget budget) {
+        ResumableTask<CommandResult> task = applying;
         if (task == null) {
-            if (keys.mustPause(quota)) {
+            if (keys.mustPause(budget)) {
                 return null;
             }
             if (!heap.holds(
                     heapBytes() + staged().bytes(), keys.table().size() + staged().size())) {
                 throw new StateTooLarge(heapBytes() + staged().bytes());
             }
-            quota.spend(Quota.KEY + entry.payloadLength());
+            budget.spend(WorkBudget.KEY + entry.payloadLength());
             advanceTo(entry);
             task = entry.type() == EntryType.COMMAND
                     ? start(decode(entry))
                     : new Applying(_ -> new Nothing(), null);
         }
-        CommandResult result = task.run(quota);
+        CommandResult result = task.run(budget);
         applying = result == null ? task : null;
         return result;
     }
@@ -259,7 +259,7 @@ public final class KeyValueStore implements StateMachine {
         }
     }
 
-    private Task<CommandResult> start(Proposal proposal) {
+    private ResumableTask<CommandResult> start(Proposal proposal) {
         SessionStamp stamp = proposal.hasSession() ? proposal.stamp() : null;
         CommandResult known = stamp == null ? null : sessions.admit(stamp, clusterTimeMs());
         if (known == null && proposal.isOutdated(keys.accounts())) {
@@ -271,20 +271,20 @@ public final class KeyValueStore implements StateMachine {
     }
 
     /** Runs a command, caches its result in its session, and then tidies up. */
-    private final class Applying implements Task<CommandResult> {
-        private final Task<CommandResult> command;
+    private final class Applying implements ResumableTask<CommandResult> {
+        private final ResumableTask<CommandResult> command;
         private final @Nullable SessionStamp stamp;
         private @Nullable CommandResult result;
 
-        Applying(Task<CommandResult> command, @Nullable SessionStamp stamp) {
+        Applying(ResumableTask<CommandResult> command, @Nullable SessionStamp stamp) {
             this.command = command;
             this.stamp = stamp;
         }
 
         @Override
-        public @Nullable CommandResult run(Quota quota) {
+        public @Nullable CommandResult run(WorkBudget budget) {
             if (result == null) {
-                result = command.run(quota);
+                result = command.run(budget);
                 if (result == null) {
                     return null;
                 }
@@ -292,13 +292,13 @@ public final class KeyValueStore implements StateMachine {
                     sessions.record(stamp, result);
                 }
             }
-            return keys.endRevision(quota) && keys.retention().reclaim(quota) ? result : null;
+            return keys.endRevision(budget) && keys.retention().reclaim(budget) ? result : null;
         }
     }
 
     @Override
     public boolean needsMigration() {
-        return !keys.history().mayBorrow() || keys.retention().hasLedger();
+        return !keys.history().mayReferBack() || keys.retention().hasLedger();
     }
 
     /**
@@ -306,9 +306,9 @@ public final class KeyValueStore implements StateMachine {
      * first one drops no change, and only ends the history's ledger.
      */
     @Override
-    public List<byte[]> upkeep(long nowMs, long maxStateBytes) {
+    public List<byte[]> maintenance(long nowMs, long maxStateBytes) {
         History history = keys.history();
-        if (!history.mayBorrow()) {
+        if (!history.mayReferBack()) {
             return List.of();
         }
         MvccCommand due = history.retention().hasLedger()

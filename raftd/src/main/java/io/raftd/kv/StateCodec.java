@@ -161,7 +161,7 @@ public final class StateCodec {
         }
         cells.writeTo(out);
         out.writeLong(sessions.byId().size());
-        sessions.byId().forEach((id, session) -> {
+        sessions.byId().forEach((_, session) -> {
             write(session, out);
             return true;
         });
@@ -199,7 +199,7 @@ public final class StateCodec {
         if (imports) {
             out.writeLong(staging.begin().revision());
             out.writeLong(staging.leases().byId().size());
-            staging.leases().byId().forEach((id, lease) -> {
+            staging.leases().byId().forEach((_, lease) -> {
                 out.writeLong(lease.id());
                 out.writeLong(lease.ttlMs());
                 return true;
@@ -257,7 +257,7 @@ public final class StateCodec {
         out.writeLong(leases.term());
         out.writeLong(leases.clockMs());
         out.writeLong(leases.byId().size());
-        leases.byId().forEach((id, lease) -> {
+        leases.byId().forEach((_, lease) -> {
             out.writeLong(lease.id());
             out.writeLong(lease.ttlMs());
             out.writeLong(lease.deadlineMs());

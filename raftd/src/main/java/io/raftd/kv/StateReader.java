@@ -120,7 +120,7 @@ public final class StateReader {
 
     /** Reads a state up to its first item. */
     public static StateReader open(InputStream in) throws IOException {
-        return open(in, (key, cell) -> {});
+        return open(in, (_, _) -> {});
     }
 
     /** Receives a lease, and the time that it had left at the last applied entry. */

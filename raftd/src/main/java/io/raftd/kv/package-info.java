@@ -5,7 +5,7 @@
  * <pre>
  *   KeyValueStore
  *     +- Sessions               each write at most once
- *     +- CommandTasks          KeyCommands, TransactionRun, LeaseCommands, Restores
+ *     +- CommandDispatcher          KeyCommands, TransactionRun, LeaseCommands, Restores
  *     +- KeySpace               revisions
  *          +- KeyTable          the keys, in a KeyTree of packed pages
  *          +- History           the recent changes, in files
@@ -17,9 +17,9 @@
  *
  * Every part but the history, which only grows, can be copied in O(1), because it is copy-on-write
  * (see Generations). Sessions and leases are objects in OrderedMaps. A command is a Task, which
- * pauses when the quota of a turn is used up; readers never see half of a revision. The store calls
- * nobody: reads and watches ({@code io.raftd.read}, {@code io.raftd.watch}) take views of the keys
- * and of the history.
+ * pauses when the budget of a turn is used up; readers never see half of a revision. The store
+ * calls nobody: reads and watches ({@code io.raftd.read}, {@code io.raftd.watch}) take views of the
+ * keys and of the history.
  *
  * <h2>Determinism</h2>
  *

@@ -16,7 +16,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of diagnostic messages that takes bounded room: when it is full, it replaces its
+ * A file of diagnostic messages that takes bounded space: when it is full, it replaces its
  * predecessor, and a new one begins. Each write goes to the file that then has the name, so another
  * program may move, truncate or delete it without a signal. This class is not thread-safe.
  */

@@ -1,6 +1,6 @@
 package io.raftd.node;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.StateMachine.Answer;
 import io.raftd.node.port.StateMachine.Query;
@@ -118,11 +118,11 @@ final class AppliedState {
         return slices;
     }
 
-    /** Queues more committed entries, and applies the oldest ones as far as the quota goes. */
-    void apply(List<Entry> more, Quota quota, BiConsumer<Entry, Result> finished) {
+    /** Queues more committed entries, and applies the oldest ones as far as the budget goes. */
+    void apply(List<Entry> more, WorkBudget budget, BiConsumer<Entry, Result> finished) {
         committed.addAll(more);
         waiting = false;
-        while (!loading && !committed.isEmpty() && !quota.isUsedUp()) {
+        while (!loading && !committed.isEmpty() && !budget.isUsedUp()) {
             Entry e = committed.element();
             if (e.index() != applied + 1) {
                 throw new IllegalStateException("cannot apply entry " + e
@@ -131,12 +131,12 @@ final class AppliedState {
             if (!withinEntry && ForcedInstall.isBarrier(e)) {
                 digestBeforeBarrier = machine.digest();
             }
-            long before = quota.left();
-            Result result = machine.apply(e, quota);
-            slices += withinEntry && result == null && quota.left() < before ? 1 : 0;
+            long before = budget.left();
+            Result result = machine.apply(e, budget);
+            slices += withinEntry && result == null && budget.left() < before ? 1 : 0;
             withinEntry = result == null;
             if (result == null) {
-                waiting = quota.isWaiting();
+                waiting = budget.isWaiting();
                 return;
             }
             committed.remove();

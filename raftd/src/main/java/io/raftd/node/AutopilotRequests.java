@@ -1,6 +1,6 @@
 package io.raftd.node;
 
-import io.raftd.node.autopilot.Leadership;
+import io.raftd.node.autopilot.LocalLeader;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.MembershipChange;
 import io.raftd.node.port.MembershipOutcome;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Lets the autopilot use the planner and the requests that serve an operator. */
 record AutopilotRequests(Raft raft, MemberHealth health, StateLimit limit, PendingRequests requests)
-        implements Leadership {
+        implements LocalLeader {
     @Override
     public boolean isEstablished() {
         return !limit.isNewLeader() && raft.committedLevel() >= Configuration.BASE_LEVEL;

@@ -224,7 +224,7 @@ final class Bootstrap {
 
     /** Returns whether this node is the first in the list, which alone may form the cluster. */
     boolean isFirst() {
-        return !list.isEmpty() && options.bootstrap().get(0).node().equals(self.node());
+        return !list.isEmpty() && options.bootstrap().getFirst().node().equals(self.node());
     }
 
     private boolean mayFormCluster() {
@@ -295,7 +295,7 @@ final class Bootstrap {
                 .filter(l -> !l.node().equals(self.node()) && !heard.containsKey(l.node()))
                 .map(Listed::toString)
                 .toList();
-        Listed first = options.bootstrap().get(0);
+        Listed first = options.bootstrap().getFirst();
         if (!missing.isEmpty()) {
             return "waiting for " + Phrases.and(missing) + " to connect to " + self.node() + " at "
                     + options.address();

@@ -16,7 +16,7 @@ final class Cluster {
     final OwnAddress address;
     final AppliedState machine;
     final StateLimit limit;
-    final Upkeep upkeep;
+    final Maintenance maintenance;
     final WriteQueue writes;
     final DiskPressure pressure;
     final PendingRequests requests;
@@ -54,7 +54,7 @@ final class Cluster {
         capabilities =
                 new MemberCapabilities(raft.self(), options.capabilities(), raft.configuration());
         limit = new StateLimit(raft, machine, options.state(), capabilities::lowestLimit);
-        upkeep = new Upkeep(raft, machine, limit, ports.space(), health, now);
+        maintenance = new Maintenance(raft, machine, limit, ports.space(), health, now);
         writes = new WriteQueue(raft, machine, health, options, now);
         pressure = new DiskPressure(ports.space(), disk, raft, machine);
         FeatureGate gate = new FeatureGate(raft, capabilities);

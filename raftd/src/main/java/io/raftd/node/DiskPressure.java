@@ -70,7 +70,7 @@ final class DiskPressure {
         // fail, after taking the last space from the log.
         long rest = plan.nextSnapshotBytes() - plan.used().unfinished();
         snapshots.require(rest <= plan.freeBytes() ? first : 0);
-        keepRoomForSnapshot(plan, rest, first, newest == null ? 0 : newest.index());
+        keepSpaceForSnapshot(plan, rest, first, newest == null ? 0 : newest.index());
         if (!plan.keepsSuperseded()) {
             snapshots.unpin();
         }
@@ -81,7 +81,7 @@ final class DiskPressure {
      * not wait for one that is impossible. After each snapshot, the next may seem so until the old
      * files are deleted, so that counts only after the {@link #GRACE} time.
      */
-    private void keepRoomForSnapshot(DiskPlan plan, long rest, long cut, long covered) {
+    private void keepSpaceForSnapshot(DiskPlan plan, long rest, long cut, long covered) {
         if (rest + plan.spareBytes() / 2 <= plan.freeBytes() && cut <= raft.commit()) {
             possibleAt = now;
         }
@@ -103,7 +103,7 @@ final class DiskPressure {
      * Returns whether the disk is full, but the node is still within the {@link #GRACE} time in
      * which deleting its optional files may free enough space.
      */
-    boolean isMakingRoom() {
+    boolean isFreeingSpace() {
         return space.isFull() && !isFull();
     }
 
@@ -113,7 +113,7 @@ final class DiskPressure {
      * still freeing space. See {@link StorageSpace#reserve}.
      */
     boolean reserve(long pending, long more) {
-        boolean fits = !isMakingRoom() && !disk.waitsForSpace() && space.reserve(pending, more);
+        boolean fits = !isFreeingSpace() && !disk.waitsForSpace() && space.reserve(pending, more);
         heldBack |= !fits;
         return fits;
     }

@@ -60,7 +60,7 @@ final class DiskQueue {
     /** The job of {@link #runUntilItFits} that has found the disk full. */
     private @Nullable Job postponed;
 
-    private Consumer<FileCheck> checked = found -> {};
+    private Consumer<FileCheck> checked = _ -> {};
     private FileCheck files = FileCheck.INTACT;
     private long checkedAt;
     private boolean checkWanted;

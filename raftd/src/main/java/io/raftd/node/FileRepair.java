@@ -122,7 +122,7 @@ final class FileRepair {
             losses.clear();
         } else if (!check.verdict().lacksDirectory()) {
             check.losses().stream()
-                    .takeWhile(loss -> losses.size() <= NAMED_FILES)
+                    .takeWhile(_ -> losses.size() <= NAMED_FILES)
                     .forEach(losses::add);
         }
         if (check.lostSnapshot() != null) {
@@ -202,7 +202,7 @@ final class FileRepair {
                 case ACCESS_DENIED -> Stage.DENIED;
                 default -> Stage.DIRECTORY;
             };
-            return new LostFiles(stage, files.losses().get(0));
+            return new LostFiles(stage, files.losses().getFirst());
         }
         if (losses.isEmpty()) {
             return LostFiles.NONE;

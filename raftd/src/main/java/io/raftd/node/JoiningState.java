@@ -92,7 +92,7 @@ final class JoiningState {
     }
 
     void receive(BootstrapMessage message) {
-        // Without room for a log, the node could not join. The leader repeats its admission.
+        // Without space for a log, the node could not join. The leader repeats its admission.
         boolean waits = message instanceof BootstrapMessage.Admitted && isDiskFull();
         if (damage == null && !waits) {
             bootstrap.receive(message);

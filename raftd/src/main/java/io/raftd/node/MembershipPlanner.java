@@ -280,7 +280,7 @@ final class MembershipPlanner {
         if (found.isEmpty()) {
             return unknown(change.name());
         }
-        Member m = found.get(0);
+        Member m = found.getFirst();
         if (isLearner(m)) {
             return keepLearner(m);
         }
@@ -303,7 +303,7 @@ final class MembershipPlanner {
         if (found.size() > 1) {
             return ambiguous(found);
         }
-        Member m = found.get(0);
+        Member m = found.getFirst();
         return isLastVoter(m)
                 ? lastVoter("removed")
                 : next(
@@ -318,7 +318,7 @@ final class MembershipPlanner {
 
     private MembershipPlan lastVoter(String what) {
         return refused(
-                current.voters().get(0).replica().node() + " is the last voter and cannot be "
+                current.voters().getFirst().replica().node() + " is the last voter and cannot be "
                         + what,
                 ADD_MEMBER);
     }
@@ -342,7 +342,7 @@ final class MembershipPlanner {
                             show(successor) + " cannot replace itself",
                             Step.of("start the new node on an empty directory"));
         }
-        Member old = found.get(0);
+        Member old = found.getFirst();
         if (isLearner(old)) {
             return refused(
                     show(old) + " is a learner, not a voter",
@@ -379,7 +379,7 @@ final class MembershipPlanner {
         if (found.size() > 1) {
             return ambiguous(found);
         }
-        Member m = found.get(0);
+        Member m = found.getFirst();
         if (HostPort.same(m.address(), change.address())) {
             return new Unchanged();
         }
@@ -411,7 +411,7 @@ final class MembershipPlanner {
             if (found.size() > 1) {
                 return ambiguous(found);
             }
-            Member m = found.get(0);
+            Member m = found.getFirst();
             if (isLearner(m) && refusal == null) {
                 refusal = notReady(m);
             }
@@ -551,7 +551,7 @@ final class MembershipPlanner {
 
     private @Nullable Member voterNamed(String node) {
         List<Member> found = membersNamed(new Name(node, null));
-        return found.isEmpty() || isLearner(found.get(0)) ? null : found.get(0);
+        return found.isEmpty() || isLearner(found.getFirst()) ? null : found.getFirst();
     }
 
     private boolean isLearner(Member m) {
@@ -573,7 +573,7 @@ final class MembershipPlanner {
 
     private MembershipPlan ambiguous(List<Member> found) {
         return refused(
-                found.get(0).replica().node() + " is the id of two members: "
+                found.getFirst().replica().node() + " is the id of two members: "
                         + found.stream()
                                 .map(m -> m.replica() + (isLearner(m) ? " (learner)" : " (voter)"))
                                 .collect(Collectors.joining(" and ")),

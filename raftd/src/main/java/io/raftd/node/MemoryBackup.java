@@ -103,7 +103,7 @@ final class MemoryBackup {
                     return old.view;
                 },
                 StateMachine.View::close,
-                problem -> old.view.close());
+                _ -> old.view.close());
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.raftd.node;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.node.autopilot.Discovery;
 import io.raftd.node.port.BootstrapMessage;
 import io.raftd.node.port.BootstrapMessage.Application;
@@ -47,8 +47,10 @@ public final class Node {
      */
     public static final int DIGEST_EVERY = 256;
 
-    /** The {@link Quota} of one turn for applying entries. It is a few milliseconds of work. */
-    public static final long APPLIED_PER_TURN = 8192L * Quota.KEY;
+    /**
+     * The {@link WorkBudget} of one turn for applying entries. It is a few milliseconds of work.
+     */
+    public static final long APPLIED_PER_TURN = 8192L * WorkBudget.KEY;
 
     /**
      * How long the disk must be idle, in ns, before the node records in the log that the last write
@@ -228,7 +230,7 @@ public final class Node {
         return disk.isChecked() && !isRepairing();
     }
 
-    /** Returns whether the node is writing something anew that its next start needs. */
+    /** Returns whether the node is rewriting something that its next start needs. */
     public boolean isRepairing() {
         return cluster != null && cluster.repair.isRepairing();
     }
@@ -286,7 +288,7 @@ public final class Node {
             c.autopilot.tick(discovery);
         }
         c.address.turn();
-        c.upkeep.addTo(c.requests, now);
+        c.maintenance.addTo(c.requests, now);
         Input admitted = c.writes.next();
         if (admitted != null) {
             observer.queued(admitted);
@@ -328,7 +330,7 @@ public final class Node {
                 && (!cluster.machine.isWaiting()
                                 && (cluster.raft.hasMoreToApply() || cluster.machine.hasBacklog())
                         || cluster.requests.hasMoreToSubmit()
-                        || cluster.upkeep.isDue())) {
+                        || cluster.maintenance.isDue())) {
             return now;
         }
         long next = cluster == null ? joining.nextTurn(now) : cluster.raft.nextTick();
@@ -403,9 +405,9 @@ public final class Node {
             // The disk reads while this thread applies.
             disk.start();
         }
-        c.machine.apply(ready.committed(), new Quota(APPLIED_PER_TURN), (e, result) -> {
+        c.machine.apply(ready.committed(), new WorkBudget(APPLIED_PER_TURN), (e, result) -> {
             c.requests.applied(e, result);
-            c.upkeep.applied(e);
+            c.maintenance.applied(e);
             c.snapshots.applied(e);
         });
         c.snapshots.execute(ready, now);

@@ -127,7 +127,7 @@ public record NodeStatus(
      *
      * @param result how the transfer has ended, or null while it is under way
      * @param pass the node's own work that the transfer waits for, or null
-     * @param restarts how often this process has had to begin a transfer anew
+     * @param restarts how often this process has had to begin a transfer again
      */
     public record TransferReport(
             long index,

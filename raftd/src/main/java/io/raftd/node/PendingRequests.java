@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * that it still leads. All reads and membership changes of a turn share one read index.
  */
 final class PendingRequests {
-    private static final Refusal MAKING_ROOM =
+    private static final Refusal FREEING_SPACE =
             new Refusal(Reason.BUSY, "the leader is freeing space on its disk");
 
     private final Raft raft;
@@ -135,7 +135,7 @@ final class PendingRequests {
         if (queue.isDiskBehind()) {
             return new Refusal(Reason.BUSY, "the disk of the leader cannot keep up");
         }
-        return disk.isMakingRoom() ? MAKING_ROOM : null;
+        return disk.isFreeingSpace() ? FREEING_SPACE : null;
     }
 
     /**
@@ -161,7 +161,7 @@ final class PendingRequests {
             if (disk.isFull()) {
                 request.reply().refused(noSpace(List.of(raft.self())));
             } else {
-                request.reply().refused(MAKING_ROOM);
+                request.reply().refused(FREEING_SPACE);
             }
             return;
         }
@@ -352,7 +352,7 @@ final class PendingRequests {
         }
         transferring = null;
         String successor = t.target == null ? "the successor" : t.target.node();
-        if (raft.mayYetHandOver()) {
+        if (raft.mayYetTransferLeadership()) {
             String late = successor + " has not taken over from " + leader.node()
                     + " in time, but still may";
             t.reply.refused(new Refusal(Reason.UNKNOWN, late));

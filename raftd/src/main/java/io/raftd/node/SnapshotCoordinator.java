@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * the {@link SnapshotPolicy} or an operator asks. It also reads snapshots for peers and clients,
  * and installs snapshots from the leader. An I/O error aborts only the current attempt. The work is
  * tried again when the policy or the leader next asks for it. A snapshot that turns out to be
- * damaged is written anew.
+ * damaged is rewritten.
  *
  * <p>This node may apply an entry before the entry is on its own disk, because the other nodes can
  * form a quorum and commit the entry without this node. However, a snapshot is written only after
@@ -323,7 +323,7 @@ final class SnapshotCoordinator {
                 && ports.space().plan(machine.state().storedBytes()).affordsExtraSnapshot();
     }
 
-    /** Returns whether damage, a forced install or lack of room calls for a new snapshot. */
+    /** Returns whether damage, a forced install or lack of space calls for a new snapshot. */
     private boolean isOwed(@Nullable Snapshot newest) {
         long index =
                 neededToStart > Math.max(0, storedIndex()) ? neededToStart : raft.snapshotOwed();

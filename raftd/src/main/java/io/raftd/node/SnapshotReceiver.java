@@ -133,7 +133,7 @@ final class SnapshotReceiver {
         }
     }
 
-    /** Returns why attempts keep failing although the disk had time to make room, or "". */
+    /** Returns why attempts keep failing although the disk had time to make space, or "". */
     String obstacle(long now) {
         return failures != null
                         && failures.last - failures.first >= DiskPressure.GRACE

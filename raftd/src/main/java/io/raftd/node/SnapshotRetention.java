@@ -36,7 +36,7 @@ final class SnapshotRetention {
                     store.retain(needed);
                     return needed;
                 },
-                done -> {
+                _ -> {
                     attempts.reset();
                     problem = null;
                 },

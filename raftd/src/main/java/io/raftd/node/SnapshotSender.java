@@ -80,7 +80,7 @@ final class SnapshotSender {
             worker.run(
                     () -> snapshots.historyBytes(snapshot),
                     bytes -> historyBytes.put(wanted.peer(), bytes),
-                    unreadable -> historyBytes.remove(wanted.peer()));
+                    _ -> historyBytes.remove(wanted.peer()));
         }
         reading++;
         if (wanted.offset() >= snapshot.bytes()) {
@@ -132,6 +132,6 @@ final class SnapshotSender {
                 () -> snapshots.readHistory(
                         snapshot, wanted.offset() - snapshot.bytes(), wanted.maxBytes()),
                 read -> deliver(wanted, read),
-                failure -> deliver(wanted, new byte[0]));
+                _ -> deliver(wanted, new byte[0]));
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Decides when a leader takes a command into its log. Nothing overtakes in the log, so only an
  * {@link AdmissionWindow} of commands is in flight there. The others wait here, in the order of a
  * {@link FairQueue}. An urgent command passes them, and has memory of its own. All wait while the
- * state needs a migration, which {@link Upkeep} makes, so no command enters the log before the
+ * state needs a migration, which {@link Maintenance} makes, so no command enters the log before the
  * cluster has the feature level for it. Times are in ns.
  *
  * <p>The memory of a waiting command is charged to its client, so the queue needs no limit.
@@ -90,7 +90,7 @@ final class WriteQueue {
 
     /** Returns true if the command may go ahead at once. Otherwise it waits for its turn. */
     boolean offer(Input.Propose command) {
-        if ((command.isUrgent() || waiting.isEmpty()) && hasRoom(command)) {
+        if ((command.isUrgent() || waiting.isEmpty()) && hasSpace(command)) {
             return true;
         }
         waiting.add(command.client(), command, command.cost(), now - command.waitedNs());
@@ -100,7 +100,7 @@ final class WriteQueue {
     /** Returns the waiting command that may go ahead now, or null. */
     Input.@Nullable Propose next() {
         Input.Propose first = waiting.peek();
-        return first != null && (hasRoom(first) || !raft.canPropose()) ? first : null;
+        return first != null && (hasSpace(first) || !raft.canPropose()) ? first : null;
     }
 
     /**
@@ -132,7 +132,7 @@ final class WriteQueue {
         return command.reply().isAnswered() || command.reply().isAbandoned();
     }
 
-    private boolean hasRoom(Input.Propose command) {
+    private boolean hasSpace(Input.Propose command) {
         if (machine.state().needsMigration()) {
             return false;
         }

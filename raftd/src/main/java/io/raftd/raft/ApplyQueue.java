@@ -99,7 +99,7 @@ final class ApplyQueue {
      */
     private boolean mayReadAhead(List<Entry> batch) {
         return handedOut < commit
-                && batch.get(0).length() <= maxBytes
+                && batch.getFirst().length() <= maxBytes
                 && log.inMemory(handedOut + 1, handedOut + 1, maxBytes).isEmpty();
     }
 

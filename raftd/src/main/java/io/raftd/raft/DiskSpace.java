@@ -49,7 +49,7 @@ public final class DiskSpace {
      * Returns whether the replica has reported free space. A replica that has sent no report counts
      * as having no space.
      */
-    boolean hasRoom(ReplicaId replica) {
+    boolean hasSpace(ReplicaId replica) {
         return !full.getOrDefault(replica, true);
     }
 
@@ -58,7 +58,7 @@ public final class DiskSpace {
      * disk is full and the responsive voters with free space form a quorum.
      */
     boolean isSpared(ReplicaId peer) {
-        return isFull(peer) && isQuorumWithRoom();
+        return isFull(peer) && isQuorumWithSpace();
     }
 
     /**
@@ -67,7 +67,7 @@ public final class DiskSpace {
      * no quorum of responsive voters with free space.
      */
     public List<ReplicaId> blocking() {
-        boolean blocked = full.containsValue(true) && (isFull(raft.self()) || !isQuorumWithRoom());
+        boolean blocked = full.containsValue(true) && (isFull(raft.self()) || !isQuorumWithSpace());
         return blocked ? full.keySet().stream().filter(this::isFull).toList() : List.of();
     }
 
@@ -75,7 +75,7 @@ public final class DiskSpace {
      * Returns whether a quorum of voters responds and has free space. Only the leader can know
      * this, so all other replicas return false.
      */
-    boolean isQuorumWithRoom() {
+    boolean isQuorumWithSpace() {
         return raft.role() instanceof Leader l
                 && Majority.reached(raft.configuration(), r -> !isFull(r) && l.isPresent(r));
     }

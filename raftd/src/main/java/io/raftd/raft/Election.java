@@ -8,13 +8,13 @@ import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Event.LeaderContact;
 import io.raftd.raft.model.Event.VoteCast;
 import io.raftd.raft.model.Event.VoteReceived;
-import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message.PreVote;
 import io.raftd.raft.model.Message.PreVoteReply;
 import io.raftd.raft.model.Message.RequestVote;
 import io.raftd.raft.model.Message.VoteReply;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.TransferCause;
 import io.raftd.raft.model.VoteReason;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -202,18 +202,18 @@ final class Election {
 
     private void countPreVotes(Tally tally) {
         if (Majority.reached(raft.configuration(), tally.granted::contains)) {
-            campaign(tally, HandoverCause.OTHER);
+            campaign(tally, TransferCause.OTHER);
         }
     }
 
     /** Starts an election without a pre-vote, as the target of a leadership transfer (3.10). */
-    void takeOver(HandoverCause cause) {
+    void takeOver(TransferCause cause) {
         raft.priorities().campaigns(raft.self(), raft.term() + 1, cause);
         campaign(new Tally(raft.now(), raft.now(), raft.recorder().hearing(), true), cause);
     }
 
     /** Increments the term, votes for this replica, and requests the other votes. */
-    private void campaign(Tally preVotes, HandoverCause cause) {
+    private void campaign(Tally preVotes, TransferCause cause) {
         if (!preVotes.transfer && raft.hearsLeader()) {
             throw new IllegalStateException(
                     "this replica must not campaign, because it has recently heard from a leader");

@@ -34,7 +34,7 @@ final class Leader implements Role {
     private final Map<ReplicaId, Progress> peers = new TreeMap<>();
     private final LeaderReads reads;
     private final SnapshotTransfers transfers;
-    private final LeadershipTransfer handover;
+    private final LeadershipTransfer leadershipTransfer;
     private final long electedAt;
     private final long clusterTimeAtStart;
 
@@ -54,7 +54,7 @@ final class Leader implements Role {
         this.raft = raft;
         this.reads = new LeaderReads(raft, this);
         this.transfers = new SnapshotTransfers(raft, this, peers);
-        this.handover = new LeadershipTransfer(raft, this, reads, peers);
+        this.leadershipTransfer = new LeadershipTransfer(raft, this, reads, peers);
         this.electedAt = raft.now();
         this.clusterTimeAtStart = clusterTimeMs;
         this.firstOwnIndex = raft.log().lastIndex() + 1;
@@ -95,7 +95,7 @@ final class Leader implements Role {
         }
         peers.keySet().retainAll(others);
         reads.membersChanged();
-        handover.membersChanged();
+        leadershipTransfer.membersChanged();
     }
 
     @Override
@@ -154,7 +154,7 @@ final class Leader implements Role {
     /** Fires the timers that are due: transfer timeout, heartbeat and commit announcement. */
     void tick() {
         long now = raft.now();
-        handover.abortIfOverdue();
+        leadershipTransfer.abortIfOverdue();
         if (now - heartbeatAt >= 0) {
             heartbeatAt = now + raft.settings().heartbeat();
             if (reads.wantRoundEachHeartbeat()) {
@@ -163,7 +163,7 @@ final class Leader implements Role {
                 peers.forEach(this::sendEmpty);
             }
             peers.forEach(transfers::tick);
-            handover.heartbeat();
+            leadershipTransfer.heartbeat();
         }
         if (noticeAt != null && now - noticeAt >= 0) {
             peers.forEach((peer, p) -> {
@@ -186,7 +186,7 @@ final class Leader implements Role {
     @Override
     public long nextTick() {
         long next = noticeAt != null && noticeAt - heartbeatAt < 0 ? noticeAt : heartbeatAt;
-        return handover.nextTick(next);
+        return leadershipTransfer.nextTick(next);
     }
 
     /**
@@ -194,7 +194,9 @@ final class Leader implements Role {
      * for waiting reads, sends entries, and advances any membership change or leadership transfer.
      */
     void flush() {
-        if (raft.configuration().isJoint() && hasCommittedMembers() && !handover.isActive()) {
+        if (raft.configuration().isJoint()
+                && hasCommittedMembers()
+                && !leadershipTransfer.isActive()) {
             reconfigure(raft.configuration().left());
         }
         if (reads.wantRound()) {
@@ -204,7 +206,7 @@ final class Leader implements Role {
             peers.forEach(this::stream);
         }
         peers.values().forEach(this::measure);
-        handover.advance();
+        leadershipTransfer.advance();
         if (!raft.configuration().isVoter(raft.self()) && hasCommittedMembers()) {
             leave();
         }
@@ -231,9 +233,9 @@ final class Leader implements Role {
      */
     private void leave() {
         peers.forEach(this::sendEmpty);
-        ReplicaId successor = handover.bestSuccessor();
+        ReplicaId successor = leadershipTransfer.bestSuccessor();
         if (successor != null) {
-            handover.sendTimeoutNow(successor);
+            leadershipTransfer.sendTimeoutNow(successor);
         }
         raft.recorder().steppedDown(StepDownReason.REMOVED, successor);
         raft.follow(null, "no longer a voter");
@@ -320,7 +322,7 @@ final class Leader implements Role {
         }
         Entry last = entries.getLast();
         if (p.canStream(raft.settings().windowBytes())
-                && p.next() == entries.get(0).index()
+                && p.next() == entries.getFirst().index()
                 && p.next() >= raft.log().firstIndex()
                 && raft.log().holds(last.index(), last.term())) {
             sendEntries(peer, p, entries);
@@ -454,7 +456,7 @@ final class Leader implements Role {
         if (next.voters().isEmpty()) {
             throw new IllegalArgumentException("a configuration without voters");
         }
-        if (handover.isActive()) {
+        if (leadershipTransfer.isActive()) {
             return ChangeOutcome.HANDING_OVER;
         }
         if (!hasCommittedOwn()) {
@@ -495,7 +497,7 @@ final class Leader implements Role {
         return views;
     }
 
-    LeadershipTransfer handover() {
-        return handover;
+    LeadershipTransfer leadershipTransfer() {
+        return leadershipTransfer;
     }
 }

@@ -1,9 +1,9 @@
 package io.raftd.raft;
 
 import io.raftd.raft.model.Event;
-import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.TransferCause;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,7 @@ final class LeadershipTransfer {
     private long commitAtHeartbeat;
 
     /** A transfer in progress. It is aborted at {@code deadline}, in ns. */
-    private record Attempt(ReplicaId target, long deadline, HandoverCause cause) {}
+    private record Attempt(ReplicaId target, long deadline, TransferCause cause) {}
 
     LeadershipTransfer(
             Raft raft, Leader leader, LeaderReads reads, Map<ReplicaId, Progress> peers) {
@@ -71,7 +71,7 @@ final class LeadershipTransfer {
         compareDisks();
         ReplicaId better = attempt == null ? betterLeader() : null;
         if (better != null) {
-            begin(better, HandoverCause.OTHER);
+            begin(better, TransferCause.OTHER);
         }
         yieldToPriority();
     }
@@ -97,7 +97,7 @@ final class LeadershipTransfer {
         boolean settled = leader.hasCommittedMembers() && !raft.configuration().isJoint();
         if (preferred != null && settled && attempt == null) {
             succession.tries(preferred);
-            begin(preferred, HandoverCause.PRIORITY);
+            begin(preferred, TransferCause.PRIORITY);
         }
     }
 
@@ -116,7 +116,7 @@ final class LeadershipTransfer {
             return bestSuccessor(this::isAhead);
         }
         return space.isFull(raft.self())
-                ? bestSuccessor(peer -> space.hasRoom(peer) && hasWholeLog(peer))
+                ? bestSuccessor(peer -> space.hasSpace(peer) && hasWholeLog(peer))
                 : null;
     }
 
@@ -135,9 +135,9 @@ final class LeadershipTransfer {
         return attempt != null;
     }
 
-    void begin(ReplicaId target, HandoverCause cause) {
+    void begin(ReplicaId target, TransferCause cause) {
         raft.outbox()
-                .event(new Event.HandoverBegun(
+                .event(new Event.LeadershipTransferBegun(
                         raft.term(),
                         target,
                         isDiskStalled(),
@@ -150,7 +150,7 @@ final class LeadershipTransfer {
 
     private void abort(Attempt failed) {
         attempt = null;
-        raft.outbox().event(new Event.HandoverFailed(raft.term(), failed.target));
+        raft.outbox().event(new Event.LeadershipTransferFailed(raft.term(), failed.target));
     }
 
     /**
@@ -190,7 +190,7 @@ final class LeadershipTransfer {
 
     void sendTimeoutNow(ReplicaId successor) {
         reads.forgoLease();
-        HandoverCause cause = attempt == null ? HandoverCause.OTHER : attempt.cause;
+        TransferCause cause = attempt == null ? TransferCause.OTHER : attempt.cause;
         raft.outbox().send(new Message.TimeoutNow(raft.self(), successor, raft.term(), cause));
     }
 
@@ -201,7 +201,7 @@ final class LeadershipTransfer {
      */
     @Nullable
     ReplicaId bestSuccessor() {
-        return bestSuccessor(peer -> true);
+        return bestSuccessor(_ -> true);
     }
 
     private @Nullable ReplicaId bestSuccessor(Predicate<ReplicaId> fit) {

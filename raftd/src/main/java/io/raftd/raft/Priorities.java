@@ -1,8 +1,8 @@
 package io.raftd.raft;
 
-import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.TransferCause;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -28,7 +28,7 @@ public final class Priorities {
     private final Raft raft;
     private final Map<ReplicaId, Backoff> backoffs = new TreeMap<>();
     private int own = DEFAULT;
-    private Predicate<ReplicaId> canLead = voter -> true;
+    private Predicate<ReplicaId> canLead = _ -> true;
     private @Nullable ReplicaId lastLeader;
 
     /** The wait that the campaign for {@code term} has caused. It ends at {@code until}, in ns. */
@@ -70,12 +70,12 @@ public final class Priorities {
      * Notes that a leader has asked {@code candidate} to campaign for {@code term}. If an operator
      * wanted that, the leader has not failed, and may have leadership back without a wait.
      */
-    void campaigns(ReplicaId candidate, long term, HandoverCause cause) {
+    void campaigns(ReplicaId candidate, long term, TransferCause cause) {
         Backoff last = backoffs.get(candidate);
         ReplicaId leader = raft.leader();
-        if (cause == HandoverCause.REQUESTED && leader != null) {
+        if (cause == TransferCause.REQUESTED && leader != null) {
             backoffs.remove(leader);
-        } else if (cause == HandoverCause.PRIORITY && (last == null || last.term < term)) {
+        } else if (cause == TransferCause.PRIORITY && (last == null || last.term < term)) {
             backOff(candidate, term);
         }
     }

@@ -13,7 +13,6 @@ import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.Event.StepDownReason;
 import io.raftd.raft.model.Fetch;
-import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.LogTail;
 import io.raftd.raft.model.Message;
@@ -28,6 +27,7 @@ import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.raft.model.StoredState;
+import io.raftd.raft.model.TransferCause;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongUnaryOperator;
@@ -175,12 +175,12 @@ public final class Raft {
 
     /** Returns whether this replica is the leader and is not transferring leadership. */
     public boolean canPropose() {
-        return role instanceof Leader l && !l.handover().isActive();
+        return role instanceof Leader l && !l.leadershipTransfer().isActive();
     }
 
     /** Returns whether this node leads, but its last transfer may yet succeed, even if aborted. */
-    public boolean mayYetHandOver() {
-        return role instanceof Leader l && l.handover().hasAskedTarget();
+    public boolean mayYetTransferLeadership() {
+        return role instanceof Leader l && l.leadershipTransfer().hasAskedTarget();
     }
 
     /** Appends commands and returns the index of the first. Requires {@link #canPropose}. */
@@ -234,21 +234,21 @@ public final class Raft {
         if (!(role instanceof Leader l)) {
             return TransferOutcome.NOT_LEADER;
         }
-        if (l.handover().isActive()) {
+        if (l.leadershipTransfer().isActive()) {
             return TransferOutcome.IN_PROGRESS;
         }
         if (self.equals(target)) {
             return TransferOutcome.ALREADY_LEADER;
         }
-        ReplicaId successor = target == null ? l.handover().bestSuccessor() : target;
+        ReplicaId successor = target == null ? l.leadershipTransfer().bestSuccessor() : target;
         if (successor == null) {
             return TransferOutcome.NO_SUCCESSOR;
         }
         if (!configuration().isLastingVoter(successor)) {
             return TransferOutcome.NOT_A_VOTER;
         }
-        l.handover()
-                .begin(successor, target == null ? HandoverCause.OTHER : HandoverCause.REQUESTED);
+        l.leadershipTransfer()
+                .begin(successor, target == null ? TransferCause.OTHER : TransferCause.REQUESTED);
         return TransferOutcome.STARTED;
     }
 
@@ -283,7 +283,7 @@ public final class Raft {
         }
     }
 
-    /** Returns the entries from which the end of the stored log can be written anew. */
+    /** Returns the entries from which the end of the stored log can be rewritten. */
     public LogTail durableTail() {
         return log.durableTail();
     }
@@ -634,7 +634,7 @@ public final class Raft {
     /** Becomes a follower in a higher term, with no leader and no vote yet. */
     void adopt(long newTerm, ReplicaId of, String reason) {
         if (role instanceof Leader l) {
-            StepDownReason why = l.handover().hasSentTimeoutNow()
+            StepDownReason why = l.leadershipTransfer().hasSentTimeoutNow()
                     ? StepDownReason.HANDED_OVER
                     : StepDownReason.NEWER_TERM;
             recorder.steppedDown(why, of);

@@ -111,7 +111,7 @@ final class RaftLog {
             return null;
         }
         return index < tailFirst
-                ? tail.get(0).previousCrc()
+                ? tail.getFirst().previousCrc()
                 : tail.get((int) (index - tailFirst)).crc();
     }
 
@@ -310,7 +310,7 @@ final class RaftLog {
      * {@link #tailCap}.
      */
     long bytesFrom(long index) {
-        long before = samples.isEmpty() ? appendedBytes : samples.get(0).appendedBytes;
+        long before = samples.isEmpty() ? appendedBytes : samples.getFirst().appendedBytes;
         for (SizeSample r : samples) {
             before = r.index <= index ? r.appendedBytes : before;
         }

@@ -78,7 +78,7 @@ final class Replication {
             return false;
         }
         long before = log.lastIndex();
-        List<Entry> entries = hasRoom() ? m.entries() : List.of();
+        List<Entry> entries = hasSpace() ? m.entries() : List.of();
         entries.forEach(this::accept);
         f.verified = Math.max(f.verified, m.prevIndex() + entries.size());
         raft.commitTo(Math.max(raft.commit(), Math.min(m.commit(), f.verified)));
@@ -100,7 +100,7 @@ final class Replication {
      * entries from successive leaders can add up to more. If this method returns false, the
      * follower drops new entries, and the leader resends them later.
      */
-    private boolean hasRoom() {
+    private boolean hasSpace() {
         return raft.log().undurableBytes() < raft.settings().windowBytes();
     }
 

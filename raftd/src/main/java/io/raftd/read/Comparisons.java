@@ -1,6 +1,6 @@
 package io.raftd.read;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.kv.command.Comparison;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
@@ -36,27 +36,27 @@ public final class Comparisons {
         undecided.add(new Undecided(transaction, outcome));
     }
 
-    /** Continues until the quota is used up. Returns whether the outcome is known. */
-    public boolean advance(Quota quota) {
-        while (!undecided.isEmpty() && !quota.isUsedUp()) {
+    /** Continues until the budget is used up. Returns whether the outcome is known. */
+    public boolean advance(WorkBudget budget) {
+        while (!undecided.isEmpty() && !budget.isUsedUp()) {
             List<Comparison> comparisons = undecided.element().transaction.comparisons();
             if (position == comparisons.size()) {
-                decide(true, quota);
+                decide(true, budget);
             } else {
-                compare(comparisons.get(position), quota);
+                compare(comparisons.get(position), budget);
             }
         }
         return undecided.isEmpty();
     }
 
-    private void compare(Comparison comparison, Quota quota) {
+    private void compare(Comparison comparison, WorkBudget budget) {
         if (keys == null) {
             keys = KeySource.at(reader, revision, comparison.keys()).keys();
             holds = comparison.holdsWithoutKeys();
         }
-        KeyCursor key = keys.next(quota);
+        KeyCursor key = keys.next(budget);
         if (key != null) {
-            quota.spend(key.valueLength());
+            budget.spend(key.valueLength());
             holds = comparison.holdsFor(key.item(comparison.neededBytes()));
         }
         if (keys.isDone() || key != null && !holds) {
@@ -64,12 +64,12 @@ public final class Comparisons {
             if (holds) {
                 position++;
             } else {
-                decide(false, quota);
+                decide(false, budget);
             }
         }
     }
 
-    private void decide(boolean succeeded, Quota quota) {
+    private void decide(boolean succeeded, WorkBudget budget) {
         Undecided decided = undecided.remove();
         decided.outcome.setRevision(revision);
         if (!succeeded) {
@@ -78,7 +78,7 @@ public final class Comparisons {
         position = 0;
         for (TransactionOp op :
                 succeeded ? decided.transaction.then() : decided.transaction.otherwise()) {
-            quota.spend(Quota.KEY);
+            budget.spend(WorkBudget.KEY);
             TxnResult.OpResult.Builder result =
                     decided.outcome.addResultsBuilder().setRevision(revision);
             if (op instanceof Transaction nested) {

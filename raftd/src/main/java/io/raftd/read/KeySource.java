@@ -2,7 +2,7 @@ package io.raftd.read;
 
 import static java.util.Objects.requireNonNull;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.mvcc.KeyCount;
@@ -67,27 +67,27 @@ public final class KeySource {
             private long foundBytes;
 
             @Override
-            public @Nullable KeyCursor next(Quota quota) {
+            public @Nullable KeyCursor next(WorkBudget budget) {
                 reader.touch();
-                quota.spend(Quota.KEY);
+                budget.spend(WorkBudget.KEY);
                 // Old values are cheaper to find many at a time.
                 if (found.isEmpty()
                         || !found.element().isResolved()
                                 && foundBytes < AHEAD_BYTES
                                 && !keys.isDone()) {
-                    byte[] key = keys.next(quota);
+                    byte[] key = keys.next(budget);
                     if (key != null) {
                         found.add(find(key));
-                        foundBytes += 2L * Quota.KEY + key.length;
+                        foundBytes += 2L * WorkBudget.KEY + key.length;
                     }
                     if (found.isEmpty() || !found.element().isResolved() && !keys.isDone()) {
                         return null;
                     }
                 }
-                if (!found.element().resolveBefore(found, quota)) {
+                if (!found.element().resolveBefore(found, budget)) {
                     return null;
                 }
-                foundBytes -= 2L * Quota.KEY + found.element().keyLength();
+                foundBytes -= 2L * WorkBudget.KEY + found.element().keyLength();
                 return found.remove();
             }
 
@@ -112,14 +112,14 @@ public final class KeySource {
             private boolean done;
 
             @Override
-            public @Nullable Long next(Quota quota) {
+            public @Nullable Long next(WorkBudget budget) {
                 if (quick != null) {
                     reader.touch();
-                    quota.spend(Quota.KEY);
-                    done = !quick.advance(quota);
+                    budget.spend(WorkBudget.KEY);
+                    done = !quick.advance(budget);
                     seen = quick.value();
                 } else {
-                    seen += requireNonNull(keys).next(quota) == null ? 0 : 1;
+                    seen += requireNonNull(keys).next(budget) == null ? 0 : 1;
                     done = keys.isDone();
                 }
                 return done ? seen : null;
@@ -153,9 +153,9 @@ public final class KeySource {
         }
 
         @Override
-        public @Nullable KeyCursor next(Quota quota) {
+        public @Nullable KeyCursor next(WorkBudget budget) {
             reader.touch();
-            quota.spend(Quota.KEY + (long) deleted.size() * Quota.KEY / 8);
+            budget.spend(WorkBudget.KEY + (long) deleted.size() * WorkBudget.KEY / 8);
             if (!pending && !exhausted) {
                 pending = old.advance();
                 exhausted = !pending;
@@ -166,14 +166,14 @@ public final class KeySource {
             if (order <= 0) {
                 KeyCursor written = after.cursor(KeyRange.of(put.element()));
                 written.advance();
-                if (!written.resolve(quota)) {
+                if (!written.resolve(budget)) {
                     return null;
                 }
                 pending &= order < 0;
                 put.remove();
                 return written.exists() ? written : null;
             }
-            if (!old.resolve(quota)) {
+            if (!old.resolve(budget)) {
                 return null;
             }
             boolean found = pending && old.exists() && !isDeleted();

@@ -2,7 +2,7 @@ package io.raftd.read;
 
 import static java.util.Objects.requireNonNull;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.TreeSet;
@@ -60,13 +60,13 @@ public final class SortedWalk implements Walk<SortedWalk.Entry> {
     }
 
     @Override
-    public @Nullable Entry next(Quota quota) {
-        quota.spend(Quota.KEY);
+    public @Nullable Entry next(WorkBudget budget) {
+        budget.spend(WorkBudget.KEY);
         if (round != null) {
-            Entry entry = round.isDone() ? null : round.next(quota);
+            Entry entry = round.isDone() ? null : round.next(budget);
             if (entry != null) {
-                quota.spend(entry.value.length);
-                offer(entry, quota);
+                budget.spend(entry.value.length);
+                offer(entry, budget);
             }
             round = round.isDone() ? null : round;
             return null;
@@ -83,12 +83,12 @@ public final class SortedWalk implements Walk<SortedWalk.Entry> {
         return first;
     }
 
-    private void offer(Entry entry, Quota quota) {
+    private void offer(Entry entry, WorkBudget budget) {
         if (returned != null && order.compare(entry, returned) <= 0
                 || leftOut != null && order.compare(entry, leftOut) >= 0) {
             return;
         }
-        quota.spend(2L * Quota.KEY);
+        budget.spend(2L * WorkBudget.KEY);
         batch.add(entry);
         bytes += entry.bytes();
         while (batch.size() > wanted || bytes > maxBytes && batch.size() > 1) {

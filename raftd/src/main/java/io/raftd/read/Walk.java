@@ -2,18 +2,18 @@ package io.raftd.read;
 
 import static java.util.Objects.requireNonNull;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A pass over some elements, in steps that are all short. */
 public interface Walk<T> {
     /**
-     * Takes one step, and charges it to the quota. Returns null if it has found no element. The
+     * Takes one step, and charges it to the budget. Returns null if it has found no element. The
      * walk must not be done.
      */
     @Nullable
-    T next(Quota quota);
+    T next(WorkBudget budget);
 
     boolean isDone();
 
@@ -22,8 +22,8 @@ public interface Walk<T> {
 
         return new Walk<>() {
             @Override
-            public @Nullable R next(Quota quota) {
-                T element = Walk.this.next(quota);
+            public @Nullable R next(WorkBudget budget) {
+                T element = Walk.this.next(budget);
                 return element == null ? null : function.apply(element);
             }
 
@@ -40,8 +40,8 @@ public interface Walk<T> {
             private long left = count;
 
             @Override
-            public @Nullable T next(Quota quota) {
-                T element = Walk.this.next(quota);
+            public @Nullable T next(WorkBudget budget) {
+                T element = Walk.this.next(budget);
                 left -= element == null ? 0 : 1;
                 return element;
             }
@@ -59,9 +59,9 @@ public interface Walk<T> {
             private @Nullable T next = first;
 
             @Override
-            public T next(Quota quota) {
+            public T next(WorkBudget budget) {
                 T element = requireNonNull(next);
-                quota.spend(2L * Quota.KEY);
+                budget.spend(2L * WorkBudget.KEY);
                 next = successor.apply(element);
                 return element;
             }

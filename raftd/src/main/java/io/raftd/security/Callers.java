@@ -37,7 +37,7 @@ public final class Callers {
         Credentials.Certified certificate = credentials.certificate();
         String token = credentials.token();
         if (token != null && known.isEnabled()) {
-            Named user = byToken.computeIfAbsent(token, same -> user(Tokens.userOf(token, known)));
+            Named user = byToken.computeIfAbsent(token, _ -> user(Tokens.userOf(token, known)));
             return user == null ? anonymous(credentials, null) : user;
         }
         if (credentials.forwards()) {
@@ -61,7 +61,7 @@ public final class Callers {
         if (name == null || !known.users().containsKey(name)) {
             return null;
         }
-        return byUser.computeIfAbsent(name, same -> {
+        return byUser.computeIfAbsent(name, _ -> {
             Rights rights = Rights.ofUser(name, known);
             CallerName.Builder logged = CallerName.newBuilder()
                     .setName(name)

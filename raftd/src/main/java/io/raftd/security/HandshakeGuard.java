@@ -58,7 +58,7 @@ final class HandshakeGuard extends ChannelDuplexHandler {
             return;
         } else if (received >= MAX_BYTES) {
             ctx.channel().config().setAutoRead(false);
-            authenticated.addListener(done -> ctx.channel().config().setAutoRead(true));
+            authenticated.addListener(_ -> ctx.channel().config().setAutoRead(true));
         }
         ctx.fireChannelRead(in);
     }

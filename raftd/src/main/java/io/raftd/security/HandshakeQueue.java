@@ -78,7 +78,7 @@ public final class HandshakeQueue {
     private final Lane begun = new Lane();
 
     /** The first tasks of handshakes, in a lane for each kind. */
-    private final List<Lane> lanes = KINDS.stream().map(kind -> new Lane()).toList();
+    private final List<Lane> lanes = KINDS.stream().map(_ -> new Lane()).toList();
 
     private int turn;
     private int begunInARow;
@@ -100,7 +100,7 @@ public final class HandshakeQueue {
                 asked.remove(asked.keySet().iterator().next());
             }
             AtomicLong count =
-                    asked.computeIfAbsent(Credentials.hostOf(channel), first -> new AtomicLong());
+                    asked.computeIfAbsent(Credentials.hostOf(channel), _ -> new AtomicLong());
             count.incrementAndGet();
             tasks.add(new Task(channel, work, count, added++));
         }
@@ -114,7 +114,7 @@ public final class HandshakeQueue {
     public Executor executorFor(Channel channel, @Nullable Kind kind) {
         Lane first = kind == null ? begun : lanes.get(KINDS.indexOf(kind));
         AtomicReference<Lane> next = new AtomicReference<>(first);
-        channel.closeFuture().addListener(closed -> forget(channel, first));
+        channel.closeFuture().addListener(_ -> forget(channel, first));
         return work -> add(next.getAndSet(begun), channel, work);
     }
 
@@ -126,11 +126,11 @@ public final class HandshakeQueue {
     }
 
     /**
-     * Returns the last connection of the longest lane, if more than {@code room} handshakes have
+     * Returns the last connection of the longest lane, if more than {@code space} handshakes have
      * not begun. Otherwise returns null.
      */
-    public synchronized @Nullable Channel lastBeyond(int room) {
-        if (lanes.stream().mapToInt(lane -> lane.tasks.size()).sum() <= room) {
+    public synchronized @Nullable Channel lastBeyond(int space) {
+        if (lanes.stream().mapToInt(lane -> lane.tasks.size()).sum() <= space) {
             return null;
         }
         Lane longest = Collections.max(lanes, Comparator.comparingInt(lane -> lane.tasks.size()));

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * raftctl on the node's own machine, as the backup timer, the image's health check and a package's
  * upgrade run it. It takes its certificate from the node's settings.
  *
- * @param directory the value of {@code --local-tls}, or null if raftctl borrows the node's files
+ * @param directory the value of {@code --local-tls}, or null if raftctl uses the node's files
  * @param savesBackups whether the configuration has a directory for backups
  */
 public record LocalClient(@Nullable Path directory, boolean savesBackups) {
@@ -35,7 +35,7 @@ public record LocalClient(@Nullable Path directory, boolean savesBackups) {
             client.checkKey();
             server.authorities().verify(client.chain(), Side.CLIENT, Instant.now());
             client.authorities().verify(server.chain(), Side.SERVER, Instant.now());
-            checkRights(client.chain().get(0), policy);
+            checkRights(client.chain().getFirst(), policy);
         } catch (TlsException e) {
             return directory != null
                     ? e.advice().within("--local-tls " + directory)
@@ -45,7 +45,7 @@ public record LocalClient(@Nullable Path directory, boolean savesBackups) {
                             "add --local-tls DIR, with a client's ca.crt, tls.crt and tls.key");
         }
         try {
-            Certificates.checkNode(server.chain().get(0), null, host);
+            Certificates.checkNode(server.chain().getFirst(), null, host);
             return null;
         } catch (TlsException e) {
             return e.advice().within("raftctl on this machine would refuse the node");

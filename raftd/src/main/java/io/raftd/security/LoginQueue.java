@@ -57,7 +57,7 @@ public final class LoginQueue {
         this.loop = loop;
     }
 
-    /** Queues a task, or runs {@code full}. A host's first task always has room. */
+    /** Queues a task, or runs {@code full}. A host's first task always has space. */
     void add(Lane lane, Task task, Runnable full) {
         int ofHost = waitingByHost.getOrDefault(lane.host, 0);
         ArrayDeque<Task> ahead = hosts.getOrDefault(lane.host, Map.of()).get(lane);
@@ -67,8 +67,8 @@ public final class LoginQueue {
             full.run();
             return;
         }
-        hosts.computeIfAbsent(lane.host, first -> new LinkedHashMap<>())
-                .computeIfAbsent(lane, first -> new ArrayDeque<>())
+        hosts.computeIfAbsent(lane.host, _ -> new LinkedHashMap<>())
+                .computeIfAbsent(lane, _ -> new ArrayDeque<>())
                 .add(task);
         count(lane, 1);
         advance();

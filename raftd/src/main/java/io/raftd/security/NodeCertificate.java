@@ -48,7 +48,7 @@ public final class NodeCertificate {
             TlsServer server,
             TlsStatus status) {
         List<X509Certificate> own() {
-            return List.of(forClients.chain().get(0), forPeers.chain().get(0));
+            return List.of(forClients.chain().getFirst(), forPeers.chain().getFirst());
         }
 
         List<X509Certificate> authorities() {
@@ -171,7 +171,7 @@ public final class NodeCertificate {
                 TlsCredentials changed = clients != old.forClients ? clients : peers;
                 log.info(
                         "TLS files reloaded: {}",
-                        Certificates.describe(changed.chain().get(0)));
+                        Certificates.describe(changed.chain().getFirst()));
             }
             problem = Advice.NONE;
         } catch (TlsException e) {
@@ -185,14 +185,14 @@ public final class NodeCertificate {
 
     private InUse check(TlsCredentials forClients, TlsCredentials forPeers) throws TlsException {
         Instant now = Instant.now();
-        Certificates.checkNode(forPeers.chain().get(0), node, host);
+        Certificates.checkNode(forPeers.chain().getFirst(), node, host);
         List<CertificatePath> paths = new ArrayList<>();
         paths.add(lastingPath(forPeers, Side.CLIENT, now));
         paths.add(lastingPath(forPeers, Side.SERVER, now));
         if (forClients != forPeers) {
             paths.add(pathForClients(forClients, now));
         }
-        X509Certificate own = forClients.chain().get(0);
+        X509Certificate own = forClients.chain().getFirst();
         X509Certificate signer = paths.getLast().authority();
         TlsStatus.Builder status = TlsStatus.newBuilder()
                 .setName(Certificates.name(own))
@@ -210,7 +210,7 @@ public final class NodeCertificate {
         return new InUse(
                 forClients,
                 forPeers,
-                paths.get(0),
+                paths.getFirst(),
                 new TlsServer(forClients, forPeers),
                 status.build());
     }
@@ -238,7 +238,7 @@ public final class NodeCertificate {
      * clients' certificates, because the node cannot know which CAs its clients trust.
      */
     private CertificatePath pathForClients(TlsCredentials own, Instant now) throws TlsException {
-        X509Certificate leaf = own.chain().get(0);
+        X509Certificate leaf = own.chain().getFirst();
         TrustedAuthorities.checkLeaf(leaf, Side.SERVER, now);
         try {
             return lastingPath(own, Side.SERVER, now);

@@ -143,7 +143,7 @@ public final class NodeTls {
         checkMayBeNode(facts.path, facts.role);
         peers.check(presented, isVouchedFor(facts.path, facts.role), id, host, self, members);
         admitted.computeIfPresent(
-                channel, (same, was) -> new Admitted(was.presented, was.path, was.role, true));
+                channel, (_, was) -> new Admitted(was.presented, was.path, was.role, true));
     }
 
     private boolean isVouchedFor(CertificatePath path, @Nullable AccessRole role) {
@@ -153,7 +153,7 @@ public final class NodeTls {
     /** Throws if a verified certificate is only a client's, whichever side has dialled. */
     private void checkMayBeNode(CertificatePath path, @Nullable AccessRole role)
             throws TlsException {
-        X509Certificate leaf = path.certificates().get(0);
+        X509Certificate leaf = path.certificates().getFirst();
         if (path.certificates().stream().anyMatch(certificate.inUse()::isOnlyForClients)) {
             throw new TlsException(
                     Certificates.describe(leaf) + " comes from a CA for clients",
@@ -251,7 +251,7 @@ public final class NodeTls {
             refusal = new TlsException(
                     "the TLS handshake with this node's "
                             + Certificates.describe(
-                                    credentials(other == Side.SERVER).chain().get(0))
+                                    credentials(other == Side.SERVER).chain().getFirst())
                             + " failed: "
                             + Certificates.shorten(String.valueOf(failure.getMessage())),
                     "on the other side, run: raftctl tls show DIR");
@@ -274,7 +274,7 @@ public final class NodeTls {
                             + "', but the client sent none",
                     "run again with --tls DIR");
         }
-        X509Certificate leaf = presented.chain.get(0);
+        X509Certificate leaf = presented.chain.getFirst();
         CertificatePath path = verify(presented, presented.at);
         AccessRole role = policy.givenRole(leaf);
         if (presented.side == Side.SERVER) {
@@ -282,7 +282,7 @@ public final class NodeTls {
         }
         warnings.admitted(policy, leaf);
         admitted.put(channel, new Admitted(presented, path, role, presented.side == Side.SERVER));
-        channel.closeFuture().addListener(closed -> admitted.remove(channel));
+        channel.closeFuture().addListener(_ -> admitted.remove(channel));
         CertificateClaims claims = CertificateClaims.of(leaf);
         Rights rights = role == null ? null : Rights.of(role, claims.prefix());
         return new Credentials(
@@ -299,7 +299,7 @@ public final class NodeTls {
         InUse own = certificate.inUse();
         return own.separatesCas()
                 ? Certificates.name(
-                        own.forClients().authorities().certificates().get(0))
+                        own.forClients().authorities().certificates().getFirst())
                 : own.status().getSigner();
     }
 
@@ -311,14 +311,14 @@ public final class NodeTls {
                         ? "the node's CA file for peers"
                         : "the node's CA file");
         CertificatePath path = trusted.verify(presented.chain, presented.side, at);
-        warnings.verified(presented.chain.get(0));
+        warnings.verified(presented.chain.getFirst());
         return path;
     }
 
     private TlsException audited(
             Channel channel, List<X509Certificate> chain, TlsException refusal) {
         audit.record(
-                chain.isEmpty() ? null : Certificates.shortName(chain.get(0)),
+                chain.isEmpty() ? null : Certificates.shortName(chain.getFirst()),
                 Credentials.hostOf(channel),
                 AuditTrail.CONNECT,
                 ErrorCode.DENIED,
@@ -333,7 +333,7 @@ public final class NodeTls {
     public void refresh(Instant now) {
         if (certificate.reload()) {
             restartWarnings();
-            recheck(facts -> true, now);
+            recheck(_ -> true, now);
         } else {
             recheck(facts -> !facts.isNode && now.isAfter(facts.path.validUntil()), now);
         }
@@ -345,7 +345,7 @@ public final class NodeTls {
             policy = changed;
             log.info("deny and [roles] reloaded");
             restartWarnings();
-            recheck(facts -> true, Instant.now());
+            recheck(_ -> true, Instant.now());
         }
     }
 
@@ -388,10 +388,10 @@ public final class NodeTls {
             if (facts.isNode) {
                 checkMayBeNode(path, facts.role);
             }
-            unchanged = policy.givenRole(presented.chain.get(0)) == facts.role;
-            warnings.admitted(policy, presented.chain.get(0));
+            unchanged = policy.givenRole(presented.chain.getFirst()) == facts.role;
+            warnings.admitted(policy, presented.chain.getFirst());
             admitted.computeIfPresent(
-                    channel, (same, was) -> new Admitted(presented, path, was.role, was.isNode));
+                    channel, (_, was) -> new Admitted(presented, path, was.role, was.isNode));
         } catch (TlsException e) {
             log.info(
                     "closing the connection with {}: {}",

@@ -57,7 +57,7 @@ public record PeerAdmission(Map<String, String> bootstrap, List<String> join) {
                                 + ", which " + self.node() + " does not know",
                         Step.note(
                                 "if it is a node, map it to admin under [roles] on " + self.node()))
-                : Certificates.wrongNode(certificate, claimedId, hosts.get(0));
+                : Certificates.wrongNode(certificate, claimedId, hosts.getFirst());
     }
 
     private List<String> knownHosts(String id, @Nullable Configuration configuration) {

@@ -343,8 +343,8 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         output.reads.spend(frame.prefix().rest());
         // A page has waited for its memory already.
         if (answer.encoded().isEmpty()
-                && !service.hasRoom(output.unsent(), frame.prefix().rest())) {
-            ClientResponse sent = pending.isWrite() ? answer.shortened() : ClientResponse.NO_ROOM;
+                && !service.hasSpace(output.unsent(), frame.prefix().rest())) {
+            ClientResponse sent = pending.isWrite() ? answer.shortened() : ClientResponse.NO_SPACE;
             pending.count(sent);
             frame = sent.frame(pending.id());
         }

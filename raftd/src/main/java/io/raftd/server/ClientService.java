@@ -275,12 +275,12 @@ public final class ClientService implements AutoCloseable {
     }
 
     /**
-     * Returns whether there is room to queue another response on a connection.
+     * Returns whether there is space to queue another response on a connection.
      *
      * @param unsent the number of bytes that the connection has queued already
      * @param bytes the size of the response
      */
-    boolean hasRoom(long unsent, int bytes) {
+    boolean hasSpace(long unsent, int bytes) {
         return bytes <= SMALL_RESPONSE_BYTES
                 || ((unsent == 0 || unsent + bytes <= answers.limit() / 4)
                         && (answers.used() == 0 || answers.used() + bytes <= answers.limit()));

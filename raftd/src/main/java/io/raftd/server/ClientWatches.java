@@ -6,7 +6,7 @@ import com.google.protobuf.ByteString;
 import io.raftd.capacity.clients.Pool;
 import io.raftd.capacity.clients.Pools;
 import io.raftd.capacity.work.Job;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Declined;
@@ -70,8 +70,8 @@ final class ClientWatches implements RequestOrigin.Watching {
         watches = services.watches();
         store = services.store();
         ClientOutput output = connection.output();
-        feed = watches.feed(output.pages::submit, output::hasRoomToStream);
-        output.onRoom(feed::resume);
+        feed = watches.feed(output.pages::submit, output::hasSpaceToStream);
+        output.onSpace(feed::resume);
     }
 
     boolean contains(long id) {
@@ -116,7 +116,7 @@ final class ClientWatches implements RequestOrigin.Watching {
             if (hasLeader
                     && sender.progressNs != 0
                     && now - sender.sentAt >= sender.progressNs
-                    && connection.output().hasRoomToStream()) {
+                    && connection.output().hasSpaceToStream()) {
                 sender.send(Response.newBuilder()
                         .setChanges(progress(opened.watch).setFragment(sender.withinRevision)));
             }
@@ -196,12 +196,12 @@ final class ClientWatches implements RequestOrigin.Watching {
             }
 
             @Override
-            public boolean run(Quota quota) {
+            public boolean run(WorkBudget budget) {
                 Opened opened = open.get(id);
                 if (opened == null || opened.sender != Sender.this) {
                     return false;
                 }
-                page = revision.pageAfter(page, quota);
+                page = revision.pageAfter(page, budget);
                 bytes += page == null ? 0 : page.bytes();
                 if (page == null || bytes > HistoryPage.MAX_BYTES) {
                     watches.close(opened.watch);

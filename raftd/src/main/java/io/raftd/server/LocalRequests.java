@@ -169,7 +169,9 @@ public final class LocalRequests {
         @Override
         public Pool.Account account(Request request, int bytes) {
             Pool.Account usual = RequestOrigin.forKind(shared, request);
-            return usual.hasRoomFor(bytes) ? usual : RequestOrigin.forKind(client.account, request);
+            return usual.hasSpaceFor(bytes)
+                    ? usual
+                    : RequestOrigin.forKind(client.account, request);
         }
 
         @Override

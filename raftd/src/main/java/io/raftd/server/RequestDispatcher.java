@@ -28,13 +28,13 @@ import io.raftd.protocol.wire.Transferred;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.security.Passwords;
 import io.raftd.server.admin.ActivityReport;
+import io.raftd.server.admin.AddressOverrides;
 import io.raftd.server.admin.ArchiveRequests;
 import io.raftd.server.admin.EventRequests;
 import io.raftd.server.admin.FaultInjection;
 import io.raftd.server.admin.FaultRequests;
 import io.raftd.server.admin.LogRequests;
 import io.raftd.server.admin.MembershipRequests;
-import io.raftd.server.admin.PeerAddresses;
 import io.raftd.server.admin.SnapshotRequests;
 import io.raftd.server.admin.StatusReport;
 import io.raftd.server.admin.TraceRequests;
@@ -75,7 +75,7 @@ public final class RequestDispatcher {
     private final EventJournal journal;
     private final ArchiveRequests archive;
     private final SnapshotRequests snapshots;
-    private final PeerAddresses addresses;
+    private final AddressOverrides addresses;
     private final int maxBytes;
 
     /**
@@ -91,7 +91,7 @@ public final class RequestDispatcher {
             EventJournal journal,
             ArchiveRequests archive,
             SnapshotRequests snapshots,
-            PeerAddresses addresses,
+            AddressOverrides addresses,
             Passwords passwords,
             RequestLimits limits,
             Runnable served) {

@@ -25,9 +25,9 @@ import io.raftd.storage.archive.Retention;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.file.DirectoryLayout;
-import io.raftd.storage.file.DiskRoom;
 import io.raftd.storage.file.DiskSurvey;
 import io.raftd.storage.file.FailStopFiles;
+import io.raftd.storage.file.SpaceReservations;
 import io.raftd.storage.history.HistoryDirectory;
 import io.raftd.storage.log.CommitHint;
 import io.raftd.storage.log.FsyncMark;
@@ -58,7 +58,7 @@ public final class DataDirectory implements Storage, StorageRepair, StorageSpace
     private final CommitHint hint;
     private final IdentityFile identity;
     private final ArchiveDirectory archive;
-    private final DiskRoom room;
+    private final SpaceReservations reservations;
     private final HistoryDirectory history;
     private final DirectoryGuard guard;
 
@@ -67,7 +67,7 @@ public final class DataDirectory implements Storage, StorageRepair, StorageSpace
 
     private @Nullable SegmentedLog log;
     private volatile @Nullable LogUsage stats;
-    private volatile boolean lacksRoomForLog;
+    private volatile boolean lacksSpaceForLog;
 
     /**
      * Storage settings.
@@ -131,9 +131,10 @@ public final class DataDirectory implements Storage, StorageRepair, StorageSpace
             Supplier<UUID> uuids,
             IdentityFile identity) {
         this.disk = disk;
-        this.room = new DiskRoom(SegmentedLog.aheadBytes(options.segmentSize));
-        this.snapshots = new SnapshotDirectory(files.forAnotherThread(), identity, room, history);
-        history.yieldTo(room);
+        this.reservations = new SpaceReservations(SegmentedLog.aheadBytes(options.segmentSize));
+        this.snapshots =
+                new SnapshotDirectory(files.forAnotherThread(), identity, reservations, history);
+        history.yieldTo(reservations);
         this.history = history;
         this.options = options;
         this.uuids = uuids;
@@ -143,8 +144,8 @@ public final class DataDirectory implements Storage, StorageRepair, StorageSpace
         this.archive = new ArchiveDirectory(
                 files,
                 options.retention,
-                room.survey(),
-                () -> snapshots.hasLackedRoom() || isFull());
+                reservations.survey(),
+                () -> snapshots.hasLackedSpace() || isFull());
         snapshots.archive(options.retention.isOn());
         measureWithoutLog();
     }
@@ -322,7 +323,7 @@ public final class DataDirectory implements Storage, StorageRepair, StorageSpace
     }
 
     private void store(List<Write> writes, SegmentedLog into) {
-        into.limitSegments(room.survey().plan().segmentLimit());
+        into.limitSegments(reservations.survey().plan().segmentLimit());
         HardStateFile file = Objects.requireNonNull(hardState);
         Write all = Write.merge(writes);
         HardState newest = all.hardState();
@@ -439,8 +440,8 @@ public final class DataDirectory implements Storage, StorageRepair, StorageSpace
      * node that fails a moment later.
      */
     private void measureWithoutLog() {
-        lacksRoomForLog = disk.freeBytes()
-                < DiskRoom.SLACK_BYTES + SegmentedLog.newSegmentBytes(options.segmentSize);
+        lacksSpaceForLog = disk.freeBytes()
+                < SpaceReservations.SLACK_BYTES + SegmentedLog.newSegmentBytes(options.segmentSize);
     }
 
     @Override
@@ -510,7 +511,7 @@ public final class DataDirectory implements Storage, StorageRepair, StorageSpace
 
     /** Returns what measures the disk. Pruning the {@link #archive} makes it do so. */
     public DiskSurvey survey() {
-        return room.survey();
+        return reservations.survey();
     }
 
     /** Returns the archive, which needs a thread of its own. */
@@ -522,22 +523,22 @@ public final class DataDirectory implements Storage, StorageRepair, StorageSpace
     @Override
     public boolean isFull() {
         LogUsage last = stats;
-        return (last == null ? lacksRoomForLog : last.full()) || room.isExhausted();
+        return (last == null ? lacksSpaceForLog : last.full()) || reservations.isExhausted();
     }
 
     @Override
     public boolean reserve(long pending, long more) {
-        return room.reserve(pending, more);
+        return reservations.reserve(pending, more);
     }
 
     @Override
     public void awaitSnapshot(boolean due) {
-        room.awaitSnapshot(due);
+        reservations.awaitSnapshot(due);
     }
 
     @Override
     public long preallocatedBytes() {
-        return room.preallocatedBytes();
+        return reservations.preallocatedBytes();
     }
 
     @Override
@@ -557,15 +558,15 @@ public final class DataDirectory implements Storage, StorageRepair, StorageSpace
 
     @Override
     public DiskPlan plan(long snapshotBytes) {
-        room.survey().expectOwn(snapshotBytes);
-        return room.survey().plan();
+        reservations.survey().expectOwn(snapshotBytes);
+        return reservations.survey().plan();
     }
 
     /** Publishes the log's usage. Some of its space is kept for {@link FsyncMark}s. */
     private void measured(LogUsage usage) {
         stats = usage;
-        room.survey().observe(usage.freeBytes());
-        room.measured(usage.reserved() - MARKS, usage.full() ? 0 : usage.freeBytes());
+        reservations.survey().observe(usage.freeBytes());
+        reservations.measured(usage.reserved() - MARKS, usage.full() ? 0 : usage.freeBytes());
     }
 
     /**

@@ -16,7 +16,7 @@ import io.raftd.storage.log.LogRecovery;
 import io.raftd.storage.snapshot.SnapshotScan;
 import io.raftd.storage.snapshot.StoredSnapshot;
 import io.raftd.text.Advice;
-import io.raftd.text.Deed;
+import io.raftd.text.ManualAction;
 import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +51,7 @@ public final class LogReplacement {
                         alone.problem() + ", unless the damage hides a change of members",
                         List.of(
                                 REBUILD_IF_GROWN,
-                                Step.deed(Deed.RECOVER, "only if it has no more:")
+                                Step.manual(ManualAction.RECOVER, "only if it has no more:")
                                         .command(RECOVER.get(0).arguments())
                                         .otherwise(),
                                 RECOVER.get(1)));

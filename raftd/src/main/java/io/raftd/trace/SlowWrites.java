@@ -50,7 +50,7 @@ final class SlowWrites {
     void add(WriteTrace trace, long count, long now) {
         Step step = trace.getSlowest();
         Cause cause =
-                causes.computeIfAbsent(List.of(step.getNode(), step.getName()), key -> new Cause());
+                causes.computeIfAbsent(List.of(step.getNode(), step.getName()), _ -> new Cause());
         cause.count += count;
         if (trace.getTotalUs() > cause.slowest.getTotalUs()) {
             cause.slowest = trace;

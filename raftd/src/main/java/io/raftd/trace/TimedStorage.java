@@ -19,7 +19,7 @@ record TimedStorage(Storage storage, LongSupplier clock, LocalTimes times) imple
         for (int i = 0; i < writes.size(); i++) {
             List<Entry> entries = writes.get(i).entries();
             if (!entries.isEmpty()) {
-                first = Math.min(first, entries.get(0).index());
+                first = Math.min(first, entries.getFirst().index());
                 last = entries.getLast().index();
             }
         }

@@ -41,7 +41,7 @@ public final class WriteTracer implements TurnObserver, AcknowledgementTimer {
      */
     private long arrivedAt = NEVER;
 
-    private LongConsumer commitTimes = ns -> {};
+    private LongConsumer commitTimes = _ -> {};
     private long readyAt;
     private long leaderTerm;
     private long reportedMatch;
@@ -118,7 +118,7 @@ public final class WriteTracer implements TurnObserver, AcknowledgementTimer {
         peers.keySet().removeIf(replica -> configuration.member(replica) == null);
         for (Member member : configuration.members()) {
             if (!member.replica().equals(self)) {
-                peers.computeIfAbsent(member.replica(), replica -> new PeerTimes());
+                peers.computeIfAbsent(member.replica(), _ -> new PeerTimes());
             }
         }
         assembler = new TraceAssembler(self, configuration, local, peers);
@@ -196,7 +196,7 @@ public final class WriteTracer implements TurnObserver, AcknowledgementTimer {
     }
 
     private static long first(List<Entry> entries) {
-        return entries.get(0).index();
+        return entries.getFirst().index();
     }
 
     private static long last(List<Entry> entries) {

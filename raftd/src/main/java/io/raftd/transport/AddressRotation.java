@@ -51,6 +51,6 @@ final class AddressRotation {
     }
 
     void worked() {
-        problems.replaceAll((address, problem) -> Problem.NONE);
+        problems.replaceAll((_, _) -> Problem.NONE);
     }
 }

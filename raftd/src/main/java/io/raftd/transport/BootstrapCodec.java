@@ -19,9 +19,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts bootstrap messages to and from frames of kind BIRTH. These messages help a node that has
- * no data to form or join a cluster. A frame's header is the protobuf message {@link Birth}. The
- * frame's body is either empty or holds the cluster's first log entry.
+ * Converts bootstrap messages to and from frames of kind BOOTSTRAP. These messages help a node that
+ * has no data to form or join a cluster. A frame's header is the protobuf message {@link Birth}.
+ * The frame's body is either empty or holds the cluster's first log entry.
  */
 final class BootstrapCodec {
     private BootstrapCodec() {}
@@ -61,7 +61,7 @@ final class BootstrapCodec {
     }
 
     private static Frame frame(Birth header, byte[] body) {
-        return Frame.of(FrameKind.BIRTH, 0, header.toByteArray(), body);
+        return Frame.of(FrameKind.BOOTSTRAP, 0, header.toByteArray(), body);
     }
 
     /**

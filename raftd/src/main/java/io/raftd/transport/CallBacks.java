@@ -80,7 +80,7 @@ final class CallBacks {
         boolean follows = link == null || !link.isReady() && followsTheSender(message);
         List<String> others = follows ? addresses.alternatives(message.to()) : List.of();
         if (!others.isEmpty() && !links.containsKey(message.to())) {
-            open(message.to(), others.get(0));
+            open(message.to(), others.getFirst());
         }
         TemporaryLink callBack = link == null || !others.isEmpty() ? links.get(message.to()) : null;
         if (callBack == null) {

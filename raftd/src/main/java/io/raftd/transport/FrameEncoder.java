@@ -24,12 +24,12 @@ final class FrameEncoder extends ChannelOutboundHandlerAdapter {
     @Override
     public void write(ChannelHandlerContext ctx, Object msg, ChannelPromise promise) {
         switch (msg) {
-            case Frame frame -> FrameBuffers.write(room(ctx, FrameBuffers.length(frame)), frame);
+            case Frame frame -> FrameBuffers.write(space(ctx, FrameBuffers.length(frame)), frame);
             case Message message -> {
                 MessageCodec.Encoded encoded = MessageCodec.encode(message);
-                encoded.write(room(ctx, encoded.length()));
+                encoded.write(space(ctx, encoded.length()));
             }
-            case MessageCodec.Encoded encoded -> encoded.write(room(ctx, encoded.length()));
+            case MessageCodec.Encoded encoded -> encoded.write(space(ctx, encoded.length()));
             default -> {
                 ctx.write(msg, promise);
                 return;
@@ -40,7 +40,7 @@ final class FrameEncoder extends ChannelOutboundHandlerAdapter {
         }
     }
 
-    private ByteBuf room(ChannelHandlerContext ctx, int bytes) {
+    private ByteBuf space(ChannelHandlerContext ctx, int bytes) {
         ByteBuf b = gathered;
         if (b != null && b.readableBytes() + bytes > GATHERED) {
             passOn(ctx, ctx.voidPromise());

@@ -146,7 +146,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
                 admitNode(ctx, hello);
                 listener.admission.logins().expectRights(hello.getRightsRevision());
             }
-            case BIRTH -> admitNode(ctx, hello);
+            case BOOTSTRAP -> admitNode(ctx, hello);
             default ->
                 throw new FrameException(ErrorCode.INVALID, "the HELLO has an unknown purpose");
         }
@@ -284,7 +284,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
 
     private void admitNode(ChannelHandlerContext ctx, Hello hello) throws IOException {
         InboundLink link = listener.links.accept(hello);
-        ctx.channel().closeFuture().addListener(closed -> listener.links.ended(link));
+        ctx.channel().closeFuture().addListener(_ -> listener.links.ended(link));
         ctx.pipeline()
                 .addFirst(new ReadTimeoutHandler(
                         listener.admission.silenceMs(), TimeUnit.MILLISECONDS));

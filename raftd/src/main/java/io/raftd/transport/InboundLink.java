@@ -15,7 +15,7 @@ import java.io.IOException;
  * does no I/O.
  */
 final class InboundLink {
-    /** MESSAGE for a Raft connection, or BIRTH for a bootstrap connection. */
+    /** MESSAGE for a Raft connection, or BOOTSTRAP for a bootstrap connection. */
     final FrameKind kind;
 
     final ReplicaId from;
@@ -32,7 +32,7 @@ final class InboundLink {
     /** Throws if the caller must be refused. */
     InboundLink(Hello hello, PeerLinks links) throws IOException {
         this.links = links;
-        kind = hello.getPurpose() == Hello.Purpose.PEER ? FrameKind.MESSAGE : FrameKind.BIRTH;
+        kind = hello.getPurpose() == Hello.Purpose.PEER ? FrameKind.MESSAGE : FrameKind.BOOTSTRAP;
         if (kind == FrameKind.MESSAGE
                 && (hello.getCluster().isEmpty() || hello.getTargetDisk().isEmpty())) {
             throw new FrameException(
@@ -88,7 +88,7 @@ final class InboundLink {
             if (kind == FrameKind.MESSAGE && frame.header().length == 0) {
                 return new Input.Reported(from, HealthCodec.decode(frame));
             }
-            return kind == FrameKind.BIRTH
+            return kind == FrameKind.BOOTSTRAP
                     ? new Input.ReceivedBootstrap(BootstrapCodec.decode(frame, from, address))
                     : new Input.Received(MessageCodec.decode(frame, from, to, links.timer()));
         } catch (IllegalArgumentException e) {

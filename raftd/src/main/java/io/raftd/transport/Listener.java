@@ -242,7 +242,7 @@ public final class Listener {
     }
 
     /**
-     * Charges a client connection to the account. Returns null, or why there is no room for it.
+     * Charges a client connection to the account. Returns null, or why there is no space for it.
      *
      * @param named whether the client's HELLO contained a cluster id
      */
@@ -255,7 +255,7 @@ public final class Listener {
                 .<MaxMessagesRecvByteBufAllocator>getRecvByteBufAllocator()
                 .maxMessagesPerRead(CLIENT_READS);
         clients.put(accepted, named);
-        accepted.closeFuture().addListener(closed -> {
+        accepted.closeFuture().addListener(_ -> {
             account.leavePlace();
             clients.remove(accepted);
         });

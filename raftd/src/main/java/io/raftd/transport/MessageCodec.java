@@ -6,10 +6,10 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FramePrefix;
 import io.raftd.raft.model.Entry;
-import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
+import io.raftd.raft.model.TransferCause;
 import io.raftd.raft.model.VoteReason;
 import io.raftd.trace.AcknowledgementTimer;
 import io.raftd.trace.FollowerTimes;
@@ -111,7 +111,7 @@ final class MessageCodec {
         return reply;
     }
 
-    private static Cause toWire(HandoverCause cause) {
+    private static Cause toWire(TransferCause cause) {
         return switch (cause) {
             case OTHER -> Cause.OTHER;
             case REQUESTED -> Cause.REQUESTED;
@@ -119,11 +119,11 @@ final class MessageCodec {
         };
     }
 
-    private static HandoverCause cause(Cause wire) {
+    private static TransferCause cause(Cause wire) {
         return switch (wire) {
-            case OTHER, UNRECOGNIZED -> HandoverCause.OTHER;
-            case REQUESTED -> HandoverCause.REQUESTED;
-            case PRIORITY -> HandoverCause.PRIORITY;
+            case OTHER, UNRECOGNIZED -> TransferCause.OTHER;
+            case REQUESTED -> TransferCause.REQUESTED;
+            case PRIORITY -> TransferCause.PRIORITY;
         };
     }
 

@@ -140,7 +140,7 @@ final class OutboundPeer extends SimpleChannelInboundHandler<Frame> implements D
         }
         String host = Endpoint.parse(link.address()).host();
         var peer = tls.connect(ctx.channel(), host);
-        peer.addListener(done -> {
+        peer.addListener(_ -> {
             if (peer.isSuccess()) {
                 authenticated(ctx, peer.getNow(), host);
             } else {

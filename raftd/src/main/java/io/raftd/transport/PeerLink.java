@@ -411,7 +411,7 @@ public final class PeerLink implements ForwardingLink {
                     .setTargetDisk(Uuids.bytes(target.disk()))
                     .setLeadsTarget(links.local.leads(target));
         }
-        if (purpose == Hello.Purpose.BIRTH) {
+        if (purpose == Hello.Purpose.BOOTSTRAP) {
             hello.clearCluster();
         }
         return hello.build();

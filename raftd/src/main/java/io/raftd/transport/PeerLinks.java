@@ -245,7 +245,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
     }
 
     private PeerLink dialAnyNode(String address) {
-        return dialled(new PeerLink(this, Purpose.BIRTH, address, null));
+        return dialled(new PeerLink(this, Purpose.BOOTSTRAP, address, null));
     }
 
     private void reportHealth() {

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Limits the connections that a node relays. When all slots are taken, the connection that has been
- * idle longest makes room, and its client reconnects when it has something to send. As in every
+ * idle longest makes space, and its client reconnects when it has something to send. As in every
  * {@link Pool}, the last slots are kept for admins.
  */
 final class RelaySlots {
@@ -47,7 +47,7 @@ final class RelaySlots {
         }
         Slot slot = new Slot(client, account);
         taken.add(slot);
-        client.closeFuture().addListener(closed -> slot.release());
+        client.closeFuture().addListener(_ -> slot.release());
         return slot;
     }
 

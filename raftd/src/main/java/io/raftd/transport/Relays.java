@@ -91,7 +91,7 @@ final class Relays {
             ctx.executor()
                     .execute(() -> listener.dialer.resolve(
                             listener.links.addresses.of(target),
-                            found -> connect(ctx, found.get(0)),
+                            found -> connect(ctx, found.getFirst()),
                             cause -> refuse(ctx, cause)));
         }
 
@@ -110,7 +110,7 @@ final class Relays {
                     .handler(new Pipe(ctx.channel(), slot::targetSent))
                     .connect(address);
             Channel far = dialer.sockets().own(connecting.channel());
-            ctx.channel().closeFuture().addListener(closed -> finish(far));
+            ctx.channel().closeFuture().addListener(_ -> finish(far));
             connecting.addListener(done -> {
                 if (!done.isSuccess()) {
                     refuse(ctx, OutboundPeer.reason(done.cause()));
@@ -127,7 +127,7 @@ final class Relays {
             ctx.pipeline().replace(this, null, new Pipe(far, slot::clientSent));
             client.pipeline().remove(FrameEncoder.class);
             client.pipeline().remove(FrameDecoder.class);
-            far.closeFuture().addListener(closed -> finish(client));
+            far.closeFuture().addListener(_ -> finish(client));
         }
 
         private void refuse(ChannelHandlerContext ctx, String cause) {
@@ -147,7 +147,7 @@ final class Relays {
             channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
             var late = channel.eventLoop()
                     .schedule(() -> channel.close(), LINGER_SECONDS, TimeUnit.SECONDS);
-            channel.closeFuture().addListener(closed -> late.cancel(false));
+            channel.closeFuture().addListener(_ -> late.cancel(false));
         } else if (channel.isRegistered()) {
             channel.close();
         }

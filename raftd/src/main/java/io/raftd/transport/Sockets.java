@@ -114,7 +114,7 @@ public final class Sockets {
      * open.
      */
     public Future<?> close() {
-        channels.close().addListener(closed -> group.shutdownGracefully(0, 1, TimeUnit.SECONDS));
+        channels.close().addListener(_ -> group.shutdownGracefully(0, 1, TimeUnit.SECONDS));
         return group.terminationFuture();
     }
 
@@ -124,7 +124,7 @@ public final class Sockets {
         return channel;
     }
 
-    /** The backlog is the system's largest, so that a wave of clients leaves room for others. */
+    /** The backlog is the system's largest, so that a wave of clients leaves space for others. */
     ServerBootstrap server() {
         ServerBootstrap server = new ServerBootstrap()
                 .group(loop)

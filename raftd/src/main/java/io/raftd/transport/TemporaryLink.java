@@ -22,7 +22,7 @@ final class TemporaryLink {
 
     /** Returns the link to the first address that works, or else to the first of all. */
     PeerLink link() {
-        return tried.stream().filter(PeerLink::isReady).findFirst().orElse(tried.get(0));
+        return tried.stream().filter(PeerLink::isReady).findFirst().orElse(tried.getFirst());
     }
 
     /** Returns {@link #link}, and keeps it open for another while. */

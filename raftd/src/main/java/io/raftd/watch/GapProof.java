@@ -1,6 +1,6 @@
 package io.raftd.watch;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.mvcc.KeyLookup;
@@ -18,13 +18,13 @@ final class GapProof {
     private final boolean previous;
     private final KeyLookup afterGap;
 
-    GapProof(Watch watch, StoreReader store, Quota quota) {
+    GapProof(Watch watch, StoreReader store, WorkBudget budget) {
         from = watch.next.revision();
         previous = watch.previous;
         byte[] key = watch.range.keys.key();
         KeyLookup newest = store.lookUp(key, 0);
         Item item = newest.item();
-        quota.spend(item == null ? 0 : item.bytes());
+        budget.spend(item == null ? 0 : item.bytes());
         // A key that is still unchanged saves its watch the scan of the remaining history.
         afterGap = item != null && item.modRevision() <= from
                 ? newest
@@ -45,8 +45,8 @@ final class GapProof {
     }
 
     /** Returns whether {@link #page} has the result. */
-    boolean advance(Quota quota) {
-        return afterGap.advance(quota);
+    boolean advance(WorkBudget budget) {
+        return afterGap.advance(budget);
     }
 
     /** Returns all changes of the key in the gap, or null if they are not known. */

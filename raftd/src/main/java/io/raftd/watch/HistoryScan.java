@@ -1,6 +1,6 @@
 package io.raftd.watch;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.kv.history.ChangeCursor;
 import io.raftd.kv.mvcc.StoreReader;
 
@@ -46,8 +46,8 @@ final class HistoryScan {
         quietRanges = ranges;
     }
 
-    /** Continues until the quota is used up. Returns whether the scan is complete. */
-    boolean advance(StoreReader history, Quota quota) {
+    /** Continues until the budget is used up. Returns whether the scan is complete. */
+    boolean advance(StoreReader history, WorkBudget budget) {
         if (next.revision() < history.oldestRetained()) {
             // These revisions are gone, so any range may have changed in them.
             Position lost = next;
@@ -56,9 +56,9 @@ final class HistoryScan {
             next = Position.startOf(history.oldestRetained());
         }
         ChangeCursor cursor = history.changes(next.revision(), next.index(), null);
-        while (cursor.advance(quota) && cursor.revision() <= through) {
+        while (cursor.advance(budget) && cursor.revision() <= through) {
             Position at = Position.of(cursor);
-            if (quota.isUsedUp()) {
+            if (budget.isUsedUp()) {
                 return false;
             }
             examined++;
@@ -68,7 +68,7 @@ final class HistoryScan {
                     through = at.revision();
                 }
             });
-            quota.spend(Quota.KEY + (long) steps * Quota.KEY / 4);
+            budget.spend(WorkBudget.KEY + (long) steps * WorkBudget.KEY / 4);
             next = Position.behind(cursor);
         }
         return !cursor.isInterrupted() || next.revision() > through;

@@ -1,6 +1,6 @@
 package io.raftd.watch;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +29,8 @@ public final class LargeRevision {
      * Returns the page after {@code previous}, or the first page if that is null. The last page is
      * the one that is no fragment. Returns null if the node had to drop the revision.
      */
-    public @Nullable WatchPage pageAfter(@Nullable WatchPage previous, Quota quota) {
-        return watches.pages.read(watch, previous == null ? first : previous.next, last, quota);
+    public @Nullable WatchPage pageAfter(@Nullable WatchPage previous, WorkBudget budget) {
+        return watches.pages.read(watch, previous == null ? first : previous.next, last, budget);
     }
 
     /** Lets the watch continue behind the revision, unless it was closed. */

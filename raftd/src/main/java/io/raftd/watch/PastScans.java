@@ -3,7 +3,7 @@ package io.raftd.watch;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.capacity.work.Lane;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.kv.mvcc.LocalStore;
 import io.raftd.kv.mvcc.StoreReader;
 import java.util.LinkedHashSet;
@@ -91,8 +91,8 @@ final class PastScans {
                 ranges, from, newest, distance == 0 ? 0 : cacheBytes / group.size());
         past.endOnceBusy(
                 (int) group.stream().map(watch -> watch.range).distinct().count());
-        lane.continueWith(quota -> {
-            if (!past.advance(store.reader(), quota)) {
+        lane.continueWith(budget -> {
+            if (!past.advance(store.reader(), budget)) {
                 return true;
             }
             for (Watch watch : group) {
@@ -101,7 +101,7 @@ final class PastScans {
                     scanned.accept(watch);
                 }
             }
-            quota.spend((long) group.size() * Quota.KEY);
+            budget.spend((long) group.size() * WorkBudget.KEY);
             lane.execute(() -> scan(distance));
             return false;
         });

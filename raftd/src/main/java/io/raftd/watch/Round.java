@@ -1,6 +1,6 @@
 package io.raftd.watch;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 
 import java.util.LinkedHashSet;
 import java.util.function.Consumer;
@@ -21,13 +21,13 @@ final class Round {
         left = watches.size();
     }
 
-    /** Continues until the quota is used up. Returns whether the round is complete. */
-    boolean advance(Quota quota) {
+    /** Continues until the budget is used up. Returns whether the round is complete. */
+    boolean advance(WorkBudget budget) {
         for (; left > 0 && !watches.isEmpty(); left--) {
-            if (quota.isUsedUp()) {
+            if (budget.isUsedUp()) {
                 return false;
             }
-            quota.spend(Quota.KEY);
+            budget.spend(WorkBudget.KEY);
             Watch first = watches.iterator().next();
             watches.remove(first);
             watches.add(first);

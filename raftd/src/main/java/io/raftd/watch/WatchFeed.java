@@ -1,7 +1,7 @@
 package io.raftd.watch;
 
 import io.raftd.capacity.work.Job;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.keys.KeyRange;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -11,27 +11,27 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The watches that share one way to a client, such as a connection or a stream. While that way has
- * room, the watches that are behind take turns, a page each, unless one {@link Watcher#holdsFeed}.
+ * space, the watches that are behind take turns, a page each, unless one {@link Watcher#holdsFeed}.
  */
 public final class WatchFeed {
     private final Watches watches;
     private final Consumer<Job> lane;
-    private final BooleanSupplier hasRoom;
+    private final BooleanSupplier hasSpace;
     private final Set<Watch> behind = new LinkedHashSet<>();
     private boolean submitted;
 
     /** The watch that has had the last turn, if it keeps the next one too. */
     private @Nullable Watch holder;
 
-    /** Whether the feed has found room since {@link #isStalled} last looked. */
+    /** Whether the feed has found space since {@link #isStalled} last looked. */
     private boolean moved;
 
     private long movedAt;
 
-    WatchFeed(Watches watches, Consumer<Job> lane, BooleanSupplier hasRoom) {
+    WatchFeed(Watches watches, Consumer<Job> lane, BooleanSupplier hasSpace) {
         this.watches = watches;
         this.lane = lane;
-        this.hasRoom = hasRoom;
+        this.hasSpace = hasSpace;
     }
 
     /**
@@ -44,7 +44,7 @@ public final class WatchFeed {
         return watches.open(this, keys, from, previous, watcher);
     }
 
-    /** Continues the delivery. The owner calls this when it has room again. */
+    /** Continues the delivery. The owner calls this when it has space again. */
     public void resume() {
         if (!submitted && !behind.isEmpty()) {
             submitted = true;
@@ -63,7 +63,7 @@ public final class WatchFeed {
         holder = holder == watch ? null : holder;
     }
 
-    /** Returns whether the client has had no room for this long. Call this regularly. */
+    /** Returns whether the client has had no space for this long. Call this regularly. */
     boolean isStalled(long now, long patience) {
         if (moved) {
             moved = false;
@@ -72,21 +72,21 @@ public final class WatchFeed {
         return now - movedAt > patience;
     }
 
-    private boolean deliver(Quota quota) {
-        while (!behind.isEmpty() && hasRoom.getAsBoolean()) {
+    private boolean deliver(WorkBudget budget) {
+        while (!behind.isEmpty() && hasSpace.getAsBoolean()) {
             moved = true;
-            if (quota.isUsedUp()) {
+            if (budget.isUsedUp()) {
                 return true;
             }
             Watch first = holder == null ? behind.iterator().next() : holder;
             behind.remove(first);
             Position from = first.next;
-            watches.deliverPage(first, quota);
+            watches.deliverPage(first, budget);
             // What a watch waits for may have left the cache before the others have had their
             // turns.
-            boolean waits = quota.isWaiting() && first.next.equals(from);
+            boolean waits = budget.isWaiting() && first.next.equals(from);
             holder = (waits || first.watcher.holdsFeed()) && behind.contains(first) ? first : null;
-            quota.spend(4L * Quota.KEY);
+            budget.spend(4L * WorkBudget.KEY);
         }
         submitted = false;
         return false;

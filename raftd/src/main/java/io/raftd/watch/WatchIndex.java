@@ -28,9 +28,9 @@ final class WatchIndex {
     /** Adds a range unless an equal one is there, and returns the one that the index has. */
     WatchedRange add(WatchedRange range) {
         byte[] prefix = range.keys.commonPrefix();
-        return byLength.computeIfAbsent(prefix.length, length -> new HashMap<>())
-                .computeIfAbsent(ByteBuffer.wrap(prefix), same -> new LinkedHashMap<>(2))
-                .computeIfAbsent(Bounds.of(range.keys), same -> range);
+        return byLength.computeIfAbsent(prefix.length, _ -> new HashMap<>())
+                .computeIfAbsent(ByteBuffer.wrap(prefix), _ -> new LinkedHashMap<>(2))
+                .computeIfAbsent(Bounds.of(range.keys), _ -> range);
     }
 
     void remove(WatchedRange range) {

@@ -1,6 +1,6 @@
 package io.raftd.watch;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.history.ChangeCursor;
@@ -55,7 +55,7 @@ public final class WatchPage {
             Position from,
             Position last,
             boolean previous,
-            Quota quota) {
+            WorkBudget budget) {
         ChangeCursor cursor =
                 history.changes(from.revision(), from.index(), previous ? keys : null);
         List<Change> changes = new ArrayList<>();
@@ -65,16 +65,16 @@ public final class WatchPage {
         for (int examined = 0;
                 bytes < BYTES && examined < EXAMINED && !next.isAfter(last);
                 examined++) {
-            if (!cursor.advance(quota) || cursor.revision() > last.revision()) {
+            if (!cursor.advance(budget) || cursor.revision() > last.revision()) {
                 next = cursor.isInterrupted() ? next : end;
                 break;
             }
-            quota.spend(Quota.KEY / 4);
+            budget.spend(WorkBudget.KEY / 4);
             if (cursor.isIn(keys)) {
                 Change change = cursor.change();
                 changes.add(change);
                 bytes += change.bytes(previous);
-                quota.spend(Quota.KEY + change.bytes(previous));
+                budget.spend(WorkBudget.KEY + change.bytes(previous));
             }
             next = Position.behind(cursor);
         }

@@ -27,8 +27,8 @@ public interface Watcher {
     void compacted(long oldest);
 
     /**
-     * Reports, without waiting for room, that the history has dropped the watch's next change while
-     * the client did not read. Unless the watch is closed, {@link #compacted} follows.
+     * Reports, without waiting for space, that the history has dropped the watch's next change
+     * while the client did not read. Unless the watch is closed, {@link #compacted} follows.
      */
     default void overtaken() {}
 }

@@ -2,8 +2,8 @@ package io.raftd.watch;
 
 import io.raftd.capacity.work.Job;
 import io.raftd.capacity.work.Lane;
-import io.raftd.capacity.work.Quota;
 import io.raftd.capacity.work.Scheduler;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.mvcc.LocalStore;
 import io.raftd.kv.mvcc.StoreReader;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * be kept from {@link #oldestNeeded} on. Use this class only on the event loop.
  */
 public final class Watches {
-    /** A client that has no room for this long no longer holds the history back, in ns. */
+    /** A client that has no space for this long no longer holds the history back, in ns. */
     public static final long STALL_NS = 5_000_000_000L;
 
     /** The same for a client in the middle of a large revision. */
@@ -29,7 +29,7 @@ public final class Watches {
     /** The work of one {@link #scan}. It has to keep up with whatever a turn can apply. */
     private static final long SCAN_WORK = 4L * Scheduler.TURN;
 
-    final PageCache pages;
+    final WatchPageCache pages;
 
     private final LocalStore store;
     private final PastScans resuming;
@@ -55,7 +55,7 @@ public final class Watches {
 
     public Watches(LocalStore store, Scheduler scheduler, long cacheBytes) {
         this.store = store;
-        pages = new PageCache(store, cacheBytes);
+        pages = new WatchPageCache(store, cacheBytes);
         resuming = new PastScans(store, scheduler.lane(), cacheBytes, this::horizon, this::settle);
         reviews = scheduler.lane();
         internal = feed(scheduler.lane()::submit, () -> true);
@@ -65,14 +65,14 @@ public final class Watches {
      * Returns a feed for a client.
      *
      * @param lane runs the feed's jobs in the client's lane
-     * @param hasRoom whether the client can take a page. After returning false, the owner must call
-     *     {@link WatchFeed#resume} when it can.
+     * @param hasSpace whether the client can take a page. After returning false, the owner must
+     *     call {@link WatchFeed#resume} when it can.
      */
-    public WatchFeed feed(Consumer<Job> lane, BooleanSupplier hasRoom) {
-        return new WatchFeed(this, lane, hasRoom);
+    public WatchFeed feed(Consumer<Job> lane, BooleanSupplier hasSpace) {
+        return new WatchFeed(this, lane, hasSpace);
     }
 
-    /** Opens a watch whose watcher sends nothing to a client, and so always has room. */
+    /** Opens a watch whose watcher sends nothing to a client, and so always has space. */
     public Watch open(KeyRange keys, long from, Watcher watcher) {
         return internal.open(keys, from, false, watcher);
     }
@@ -166,16 +166,16 @@ public final class Watches {
         HistoryScan current =
                 scan == null ? new HistoryScan(index, scanned + 1, reader.revision(), 0) : scan;
         scan = current;
-        Quota quota = new Quota(SCAN_WORK);
-        if (waking == null && current.advance(reader, quota)) {
+        WorkBudget budget = new WorkBudget(SCAN_WORK);
+        if (waking == null && current.advance(reader, budget)) {
             waking = new Waking(current);
         }
-        if (waking != null && waking.advance(new Quota(SCAN_WORK))) {
+        if (waking != null && waking.advance(new WorkBudget(SCAN_WORK))) {
             scan = null;
             waking = null;
             scanned = current.through;
         }
-        return scanned < reader.revision() && !quota.isWaiting();
+        return scanned < reader.revision() && !budget.isWaiting();
     }
 
     /** Wakes the idle watches of the ranges in which a finished scan has found changes. */
@@ -187,9 +187,9 @@ public final class Watches {
             changed = finished.spans().entrySet().iterator();
         }
 
-        /** Continues until the quota is used up. Returns whether all are awake. */
-        boolean advance(Quota quota) {
-            while (!quota.isUsedUp() && (round == null || round.advance(quota))) {
+        /** Continues until the budget is used up. Returns whether all are awake. */
+        boolean advance(WorkBudget budget) {
+            while (!budget.isUsedUp() && (round == null || round.advance(budget))) {
                 if (!changed.hasNext()) {
                     return true;
                 }
@@ -197,7 +197,7 @@ public final class Watches {
                 Span span = next.getValue();
                 next.getKey().lastChange = span.last();
                 round = new Round(next.getKey().idle, watch -> wake(watch, span));
-                quota.spend(Quota.KEY / 4);
+                budget.spend(WorkBudget.KEY / 4);
             }
             return false;
         }
@@ -247,9 +247,9 @@ public final class Watches {
     }
 
     /** Delivers one page of a watch that is behind. */
-    void deliverPage(Watch watch, Quota quota) {
+    void deliverPage(Watch watch, WorkBudget budget) {
         if (!watch.refused && needsProof(watch)) {
-            crossGap(watch, quota);
+            crossGap(watch, budget);
             return;
         }
         watch.proof = null;
@@ -257,7 +257,7 @@ public final class Watches {
         if (last != null && watch.withinRevision) {
             last = last.atMost(Position.endOf(watch.next.revision()));
         }
-        WatchPage page = last == null ? null : pages.read(watch, watch.next, last, quota);
+        WatchPage page = last == null ? null : pages.read(watch, watch.next, last, budget);
         if (last == null || page == null) {
             endAsCompacted(watch);
             return;
@@ -283,12 +283,12 @@ public final class Watches {
     }
 
     /** Takes a watch past the dropped revisions, or ends it. This may need several calls. */
-    private void crossGap(Watch watch, Quota quota) {
+    private void crossGap(Watch watch, WorkBudget budget) {
         StoreReader reader = store.reader();
         if (watch.proof == null || watch.proof.through() + 1 < reader.oldestRetained()) {
-            watch.proof = new GapProof(watch, reader, quota);
+            watch.proof = new GapProof(watch, reader, budget);
         }
-        if (!watch.proof.advance(quota)) {
+        if (!watch.proof.advance(budget)) {
             fallBehind(watch);
             return;
         }
@@ -298,7 +298,7 @@ public final class Watches {
             endAsCompacted(watch);
             return;
         }
-        quota.spend(page.bytes());
+        budget.spend(page.bytes());
         watch.next = page.next;
         start(watch);
         if (!page.changes().isEmpty()) {
@@ -316,12 +316,12 @@ public final class Watches {
         return size == 0 ? Long.MAX_VALUE : Math.min(held, scanned + 1);
     }
 
-    /** Decides anew which watches hold the history back. Call this regularly. */
+    /** Decides again which watches hold the history back. Call this regularly. */
     public void review(long now) {
         if (review == null) {
             Review started = new Review(now);
             review = started;
-            if (started.run(new Quota(SCAN_WORK))) {
+            if (started.run(new WorkBudget(SCAN_WORK))) {
                 reviews.submit(started);
             }
         }
@@ -341,8 +341,8 @@ public final class Watches {
         }
 
         @Override
-        public boolean run(Quota quota) {
-            if (!round.advance(quota)) {
+        public boolean run(WorkBudget budget) {
+            if (!round.advance(budget)) {
                 return true;
             }
             held = oldestHeld;

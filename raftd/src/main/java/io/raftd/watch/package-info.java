@@ -6,7 +6,7 @@
  *
  * <pre>
  *   history --HistoryScan--> which ranges have changed --> their watches fall behind
- *   a watch that is behind --WatchFeed, when its client has room--> WatchPage --> Watcher
+ *   a watch that is behind --WatchFeed, when its client has space--> WatchPage --> Watcher
  * </pre>
  *
  * <p>After each turn, one scan looks at the new changes for all watches. Watches that start in the

@@ -44,7 +44,7 @@ class MemoryPlanTest {
 
     @ParameterizedTest
     @MethodSource("heaps")
-    void clientsMakeRoomForTheLargestRestore(long heap) {
+    void clientsMakeSpaceForTheLargestRestore(long heap) {
         MemoryPlan plan = new MemoryPlan(heap, 2 * new MemoryPlan(heap).state());
         assertThat(allButTheStore(plan) + plan.stored()).isLessThanOrEqualTo(heap);
         assertThat(plan.ceiling()).isBetween(plan.stored() + plan.stored() / 16, heap);
@@ -64,7 +64,7 @@ class MemoryPlanTest {
 
     @ParameterizedTest
     @MethodSource("heaps")
-    void directMemoryLeavesRoomForTheWindowsOfPeers(long heap) {
+    void directMemoryLeavesSpaceForTheWindowsOfPeers(long heap) {
         MemoryPlan plan = new MemoryPlan(heap);
         assertThat(plan.clientFrames() + plan.peerFrames() + 2 * plan.answers())
                 .isLessThan(heap - 3L * MemoryPlan.WINDOW);

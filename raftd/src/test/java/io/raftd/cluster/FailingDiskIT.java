@@ -93,7 +93,7 @@ class FailingDiskIT {
 
     @Case("S42/process")
     @Test
-    void fullDisksRefuseWritesUntilThereIsRoomAgain() throws IOException {
+    void fullDisksRefuseWritesUntilThereIsSpaceAgain() throws IOException {
         TestHost.needsMounts();
         SeededRun.of("full-disk", run -> {
             try (Volumes volumes = Volumes.tmpfs(run.directory(), 3, 4 << 20)) {

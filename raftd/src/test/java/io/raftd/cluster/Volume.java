@@ -104,8 +104,8 @@ public final class Volume implements AutoCloseable {
         FileStore store = Files.getFileStore(mountPoint);
         try (OutputStream file = Files.newOutputStream(
                 filler(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-            for (long room = store.getUsableSpace(); room > 0; room = store.getUsableSpace()) {
-                file.write(new byte[(int) Math.min(room, BLOCK)]);
+            for (long space = store.getUsableSpace(); space > 0; space = store.getUsableSpace()) {
+                file.write(new byte[(int) Math.min(space, BLOCK)]);
             }
         } catch (IOException e) {
             if (store.getUsableSpace() >= BLOCK) {

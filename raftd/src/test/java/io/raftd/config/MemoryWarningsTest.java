@@ -29,7 +29,7 @@ class MemoryWarningsTest {
     }
 
     @Test
-    void aHeapNeedsRoomInItsContainer() {
+    void aHeapNeedsSpaceInItsContainer() {
         assertThat(warnings(0, 512, 512)).singleElement().asString().contains("limit of 512 MiB");
     }
 }

@@ -2,7 +2,7 @@ package io.raftd.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.CommandResult;
@@ -65,7 +65,7 @@ public record Contents(List<Item> items, long revision) {
     public static List<Change> changes(StoreReader store, KeyRange keys, long from) {
         List<Change> changes = new ArrayList<>();
         ChangeCursor cursor = store.changes(from == 0 ? store.oldestRetained() : from, 0, keys);
-        while (cursor.advance(new Quota(0))) {
+        while (cursor.advance(new WorkBudget(0))) {
             if (cursor.isIn(keys)) {
                 changes.add(cursor.change());
             }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests the limits on transactions, leases and the history of changes (feature level 2). The states
  * in {@link CoordinationModelTest} are too small to reach these limits. Also tests the store's
- * upkeep: the commands that the store itself asks the leader to propose.
+ * maintenance: the commands that the store itself asks the leader to propose.
  */
 class CoordinationLimitsTest {
     private static final KeyRange ALL = KeyRange.prefix(new byte[0]);
@@ -53,8 +53,8 @@ class CoordinationLimitsTest {
         return ((QueryResult.Totals) store.query(new Query.Totals())).leases();
     }
 
-    private @Nullable Command upkeep(long nowMs, long maxState) {
-        return Stream.of(store.upkeep(nowMs, maxState), store.expiries(nowMs, 32_768))
+    private @Nullable Command maintenance(long nowMs, long maxState) {
+        return Stream.of(store.maintenance(nowMs, maxState), store.expiries(nowMs, 32_768))
                 .flatMap(List::stream)
                 .map(due -> CommandCodec.decode(due, 0, due.length).command())
                 .findFirst()
@@ -62,9 +62,9 @@ class CoordinationLimitsTest {
     }
 
     @Test
-    void levelOneHasNoUpkeepAndStopsAtANewCommand() {
+    void levelOneHasNoMaintenanceAndStopsAtANewCommand() {
         KeyValueStore old = new KeyValueStore();
-        assertThat(old.upkeep(1_000_000, 8000)).isEmpty();
+        assertThat(old.maintenance(1_000_000, 8000)).isEmpty();
         assertThatIllegalStateException()
                 .isThrownBy(() -> old.apply(new TestLog().command(SessionStamp.NONE, new Expire())))
                 .withMessageContaining("feature level 2");
@@ -78,9 +78,9 @@ class CoordinationLimitsTest {
         log.timeMs = 500;
         apply(new Expire());
         assertThat(leases()).isOne();
-        assertThat(upkeep(500, Long.MAX_VALUE)).isNull();
+        assertThat(maintenance(500, Long.MAX_VALUE)).isNull();
         log.timeMs = 501;
-        apply(requireNonNull(upkeep(501, Long.MAX_VALUE)));
+        apply(requireNonNull(maintenance(501, Long.MAX_VALUE)));
         assertThat(leases()).isZero();
     }
 
@@ -92,7 +92,7 @@ class CoordinationLimitsTest {
         log.timeMs = 2;
         apply(new Expire());
         assertThat(leases()).isEqualTo(44);
-        assertThat(upkeep(2, Long.MAX_VALUE)).isEqualTo(new Expire());
+        assertThat(maintenance(2, Long.MAX_VALUE)).isEqualTo(new Expire());
     }
 
     @Test

@@ -8,7 +8,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.fixture.Sample;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.apply.RestoreTotals;
@@ -225,7 +225,7 @@ class CoordinationModelTest {
         Transaction read = unconditional(draw.read());
         assertSame(
                 requireNonNull(
-                        new TransactionRun(store.keys(), read).run(new Quota(Long.MAX_VALUE))),
+                        new TransactionRun(store.keys(), read).run(new WorkBudget(Long.MAX_VALUE))),
                 model.apply(read));
         KeyRange keys = draw.keys();
         long from = draw.revision();

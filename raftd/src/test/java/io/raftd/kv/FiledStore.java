@@ -1,6 +1,6 @@
 package io.raftd.kv;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.CommandResult;
@@ -62,14 +62,14 @@ final class FiledStore {
     }
 
     /** Repeats a step until it has a result. */
-    <T> T await(Function<Quota, @Nullable T> step) {
+    <T> T await(Function<WorkBudget, @Nullable T> step) {
         while (true) {
-            Quota quota = new Quota(50 * Quota.KEY);
-            T result = step.apply(quota);
+            WorkBudget budget = new WorkBudget(50 * WorkBudget.KEY);
+            T result = step.apply(budget);
             if (result != null) {
                 return result;
             }
-            if (quota.isWaiting()) {
+            if (budget.isWaiting()) {
                 jobs.remove().run();
             }
         }
@@ -82,7 +82,7 @@ final class FiledStore {
     }
 
     CommandResult apply(Entry entry) {
-        return await(quota -> store.apply(entry, quota));
+        return await(budget -> store.apply(entry, budget));
     }
 
     byte[] snapshot() throws IOException {
@@ -101,13 +101,13 @@ final class FiledStore {
     List<Change> changes(long from) {
         List<Change> changes = new ArrayList<>();
         long[] next = {from, 0};
-        return await(quota -> {
+        return await(budget -> {
             StoreReader reader = store.reader();
             changes.removeIf(change -> change.revision() < reader.oldestRetained());
             ChangeCursor cursor = next[0] < reader.oldestRetained()
                     ? reader.changes(reader.oldestRetained(), 0, ALL)
                     : reader.changes(next[0], next[1], ALL);
-            while (cursor.advance(quota)) {
+            while (cursor.advance(budget)) {
                 changes.add(cursor.change());
                 next[0] = cursor.revision() + (cursor.endsRevision() ? 1 : 0);
                 next[1] = cursor.endsRevision() ? 0 : cursor.index() + 1;
@@ -120,7 +120,7 @@ final class FiledStore {
     Optional<List<Item>> items(KeyView view) {
         List<Item> items = new ArrayList<>();
         for (KeyCursor cursor = view.cursor(ALL); cursor.advance(); ) {
-            await(quota -> cursor.resolve(quota) || view.isLost() ? cursor : null);
+            await(budget -> cursor.resolve(budget) || view.isLost() ? cursor : null);
             if (view.isLost()) {
                 return Optional.empty();
             }
@@ -133,7 +133,7 @@ final class FiledStore {
 
     long count(KeyView view, KeyRange range) {
         KeyCount count = view.count(range);
-        return await(quota -> count.advance(quota) && !view.isLost() ? null : count)
+        return await(budget -> count.advance(budget) && !view.isLost() ? null : count)
                 .value();
     }
 

@@ -143,11 +143,11 @@ class HistoryFilesTest extends HistoryModel {
             assertThat(restarted.warnings).hasSize(1);
             long found = verify(restarted);
             assertThat(found).isBetween(oldest, snapshotRevision + 1);
-            // From level 5 on, a later file may have fewer borrowers than an earlier one.
+            // From level 5 on, a later file may have fewer back-references than an earlier one.
             oldest = level == 4 ? found : 2;
         }
         damage(node.disk, files.get(2), damage);
-        // Here, all changes are near enough to borrow from the damaged ones.
+        // Here, all changes are near enough to refer to the damaged ones.
         assertThat(verify(node))
                 .isBetween(2L, level == 4 ? snapshotRevision / 2 : snapshotRevision);
         assertThat(node.warnings)

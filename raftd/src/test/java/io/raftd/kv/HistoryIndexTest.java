@@ -88,7 +88,7 @@ class HistoryIndexTest extends HistoryModel {
 
         FiledStore restarted = restart(node.disk.killed(), snapshot);
 
-        // At level 5, up to a third of these changes may borrow from the damaged ones.
+        // At level 5, up to a third of these changes may refer to the damaged ones.
         assertThat(verify(restarted))
                 .isBetween(revision / 4, revision * (level == 4 ? 75 : 85) / 100);
         assertThat(restarted.warnings)

@@ -22,7 +22,7 @@ import java.io.IOException;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 
-/** Runs a store the way a leader does: after each write, it applies the upkeep that is due. */
+/** Runs a store the way a leader does: after each write, it applies the maintenance that is due. */
 class HistoryPolicyTest {
     private static final long MIB = 1 << 20;
     private static final long MINUTE = 60_000;
@@ -33,13 +33,13 @@ class HistoryPolicyTest {
             new HistorySpace(new HistoryDirectory(disk, 64 << 10), MIB, Assertions::fail),
             StoreHeap.UNLIMITED);
     private long maxState = 8 * MIB;
-    private int chores;
+    private int internalCommands;
     private long trimmedTo;
 
     HistoryPolicyTest() {
         store.apply(log.raise(Configuration.BASE_LEVEL));
         assertThat(store.needsMigration()).isTrue();
-        upkeep();
+        maintenance();
         assertThat(store.needsMigration()).isFalse();
     }
 
@@ -54,18 +54,18 @@ class HistoryPolicyTest {
         Transaction put = unconditional(new TransactionOp.Put(
                 TestLog.bytes(key), new byte[valueBytes], Expiry.NEVER, 0, false));
         store.apply(log.command(SessionStamp.NONE, put));
-        upkeep();
+        maintenance();
     }
 
-    private void upkeep() {
-        for (byte[] bytes : store.upkeep(log.timeMs, maxState)) {
-            chores++;
+    private void maintenance() {
+        for (byte[] bytes : store.maintenance(log.timeMs, maxState)) {
+            internalCommands++;
 
             if (CommandCodec.decode(bytes, 0, bytes.length).command() instanceof TrimHistory trim) {
                 trimmedTo = trim.revision();
             }
             store.apply(log.entry(EntryType.COMMAND, bytes));
-            assertThat(store.upkeep(log.timeMs, maxState)).isEmpty();
+            assertThat(store.maintenance(log.timeMs, maxState)).isEmpty();
         }
     }
 
@@ -73,7 +73,7 @@ class HistoryPolicyTest {
         return (QueryResult.Totals) store.query(new Query.Totals());
     }
 
-    private long reachMs() {
+    private long retentionMs() {
         return log.timeMs - totals().historySinceMs();
     }
 
@@ -84,8 +84,8 @@ class HistoryPolicyTest {
     @Test
     void smallHistoryIsKeptHoweverOldItIs() {
         write(30 * MINUTE, 10);
-        assertThat(reachMs()).isEqualTo(30 * MINUTE);
-        assertThat(chores).isOne();
+        assertThat(retentionMs()).isEqualTo(30 * MINUTE);
+        assertThat(internalCommands).isOne();
     }
 
     @Test
@@ -100,19 +100,19 @@ class HistoryPolicyTest {
     void compactionIsNoReasonToWarn() {
         write(2 * MINUTE, 10);
         store.apply(log.command(SessionStamp.NONE, new Compact(totals().revision())));
-        assertThat(reachMs()).isEqualTo(1000);
+        assertThat(retentionMs()).isEqualTo(1000);
         assertThat(isShort()).isFalse();
     }
 
     @Test
     void windowDoesNotDependOnTheHeap() throws IOException {
         write(15 * MINUTE, 20_000);
-        assertThat(reachMs()).isBetween(10 * MINUTE - 1000, 11 * MINUTE);
+        assertThat(retentionMs()).isBetween(10 * MINUTE - 1000, 11 * MINUTE);
         assertThat(totals().historyBytes()).isGreaterThan(maxState);
         assertThat(TestLog.snapshot(store.view())).hasSizeLessThan(21_000);
         assertThat(isShort()).isFalse();
         log.timeMs += 10 * MINUTE;
-        upkeep();
+        maintenance();
         assertThat(disk.used()).isBetween(MIB - MIB / 8, MIB + MIB / 4);
     }
 
@@ -133,7 +133,7 @@ class HistoryPolicyTest {
     }
 
     @Test
-    void warningEndsOnceTheDiskHasRoom() {
+    void warningEndsOnceTheDiskHasSpace() {
         disk.space().limit(8 * MIB);
         write(MINUTE, 50_000);
         assertThat(isShort()).isTrue();
@@ -148,7 +148,7 @@ class HistoryPolicyTest {
         disk.space().limit(8 * MIB);
         long oldest = totals().oldest();
         write(9 * MINUTE, 20_000);
-        assertThat(reachMs()).isLessThan(2 * MINUTE);
+        assertThat(retentionMs()).isLessThan(2 * MINUTE);
         assertThat(trimmedTo).isEqualTo(oldest);
 
         write(20 * MINUTE, 20_000);

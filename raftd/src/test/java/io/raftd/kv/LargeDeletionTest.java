@@ -3,7 +3,7 @@ package io.raftd.kv;
 import static io.raftd.kv.TestCommands.unconditional;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.node.port.Worker;
@@ -28,7 +28,7 @@ class LargeDeletionTest extends HistoryModel {
 
     /** Returns whether an entry is applied without any job of the history. */
     private boolean appliesAtOnce(Entry entry) {
-        return node.store.apply(entry, new Quota(Long.MAX_VALUE)) != null;
+        return node.store.apply(entry, new WorkBudget(Long.MAX_VALUE)) != null;
     }
 
     private Entry write() {
@@ -77,7 +77,7 @@ class LargeDeletionTest extends HistoryModel {
         Worker hung = new Worker(job -> {}, job -> {});
         store.runOn(hung, hung);
         long before = store.heapBytes();
-        assertThat(store.apply(deletion(), new Quota(Long.MAX_VALUE))).isNotNull();
+        assertThat(store.apply(deletion(), new WorkBudget(Long.MAX_VALUE))).isNotNull();
         assertThat(store.keys().history().heapBytes()).isLessThan(before);
     }
 
@@ -101,7 +101,7 @@ class LargeDeletionTest extends HistoryModel {
 
     @ParameterizedTest
     @ValueSource(ints = {1_120_000, 1_200_000})
-    void waitingDeletionsLeaveRoomForReadsOfThePast(int heap) {
+    void waitingDeletionsLeaveSpaceForReadsOfThePast(int heap) {
         node = new FiledStore(new CrashableFiles(), new StoreHeap(heap, 10_000, Long.MAX_VALUE));
         fill(true, 1500, 500);
         long before = revision;
@@ -112,7 +112,7 @@ class LargeDeletionTest extends HistoryModel {
     }
 
     @Test
-    void deletionWaitsForAHungDiskIfTheHeapHasNoRoom() {
+    void deletionWaitsForAHungDiskIfTheHeapHasNoSpace() {
         node = new FiledStore(new CrashableFiles(), new StoreHeap(0, 1 << 20, Long.MAX_VALUE));
         fill(true, 1000, 500);
         assertThat(appliesAtOnce(deletion())).isFalse();

@@ -2,7 +2,7 @@ package io.raftd.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.kv.mvcc.KeyCount;
 import io.raftd.kv.mvcc.KeyView;
 import org.junit.jupiter.api.Test;
@@ -34,9 +34,9 @@ class OldCountsTest extends HistoryModel {
     @Test
     void deletedKeysAreCountedWithoutTheFiles() {
         KeyCount count = viewBeforeADeletion(false).count(FiledStore.ALL);
-        Quota quota = new Quota(Long.MAX_VALUE);
-        while (count.advance(quota)) {
-            assertThat(quota.isWaiting()).isFalse();
+        WorkBudget budget = new WorkBudget(Long.MAX_VALUE);
+        while (count.advance(budget)) {
+            assertThat(budget.isWaiting()).isFalse();
         }
         assertThat(count.value()).isEqualTo(KEYS);
     }
@@ -50,7 +50,7 @@ class OldCountsTest extends HistoryModel {
             try (KeyView view = node.store.reader().keys(first.revision())) {
                 KeyCount rest =
                         view.count(FiledStore.ALL.after(TestLog.bytes("k" + (999 + listed))));
-                for (int steps = 0; rest.advance(new Quota(Long.MAX_VALUE)); steps++) {
+                for (int steps = 0; rest.advance(new WorkBudget(Long.MAX_VALUE)); steps++) {
                     assertThat(steps).isLessThan(20);
                     node.finishJobs();
                 }

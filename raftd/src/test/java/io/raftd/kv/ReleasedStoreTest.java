@@ -3,7 +3,7 @@ package io.raftd.kv;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.fixture.Releases;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.CommandResult;
@@ -19,6 +19,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -157,7 +158,8 @@ class ReleasedStoreTest {
         public Object apply(Entry entry) {
             CommandResult result = null;
             while (result == null) {
-                result = store.apply(entry, new Quota(1 + random.nextInt(20 * Quota.KEY)));
+                result =
+                        store.apply(entry, new WorkBudget(1 + random.nextInt(20 * WorkBudget.KEY)));
             }
             return result;
         }
@@ -250,10 +252,15 @@ class ReleasedStoreTest {
             if (!(Boolean) call(reader, "keepsHistory") || first > revision()) {
                 return events;
             }
-            Class<?> quota = store.getClass().getClassLoader().loadClass(Quota.class.getName());
-            Object unlimited = quota.getConstructor(long.class).newInstance(Long.MAX_VALUE);
             Object cursor = changes(reader, first);
-            Method advance = cursor.getClass().getMethod("advance", quota);
+            Method advance = Arrays.stream(cursor.getClass().getMethods())
+                    .filter(method -> method.getName().equals("advance"))
+                    .findFirst()
+                    .orElseThrow();
+            // The class of the budget has another name in older releases.
+            Object unlimited = advance.getParameterTypes()[0]
+                    .getConstructor(long.class)
+                    .newInstance(Long.MAX_VALUE);
             while ((Boolean) advance.invoke(cursor, unlimited)) {
                 events.add(call(cursor, "change"));
             }

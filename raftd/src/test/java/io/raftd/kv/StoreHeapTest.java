@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftd.capacity.MemoryPlan;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.SessionStamp;
@@ -94,7 +94,7 @@ class StoreHeapTest {
         assertThat(usedHeap() - before).isLessThan(store.heapBytes() + plan.heap() / 24);
         Entry deletion = log.command(
                 SessionStamp.NONE, unconditional(new TransactionOp.Delete(FiledStore.ALL, false)));
-        while (store.apply(deletion, new Quota(plan.state() / 4)) == null) {
+        while (store.apply(deletion, new WorkBudget(plan.state() / 4)) == null) {
             assertThat(usedHeap() - before).isLessThan(plan.store() + plan.heap() / 24);
         }
         assertThat(usedHeap() - before).isLessThan(store.keys().pastBytes() + plan.heap() / 24);
@@ -103,7 +103,7 @@ class StoreHeapTest {
     }
 
     @Test
-    void keysCanBeReadAsBeforeADeletionWhoseTombstonesHadNoRoom() {
+    void keysCanBeReadAsBeforeADeletionWhoseTombstonesHadNoSpace() {
         KeyValueStore store = store(new StoreHeap(5 * MIB / 4, 0, Long.MAX_VALUE));
         IntStream.range(0, 500)
                 .forEach(i -> store.apply(put(i, 2000, 0, TransactionOp.Expiry.NEVER)));
@@ -129,13 +129,13 @@ class StoreHeapTest {
         assertThat(view.isUrgent()).isFalse();
         int written = 0;
         Entry next = put(0);
-        while (written < 1000 && store.apply(next, new Quota(Long.MAX_VALUE)) != null) {
+        while (written < 1000 && store.apply(next, new WorkBudget(Long.MAX_VALUE)) != null) {
             next = put(++written);
             assertThat(view.isUrgent() || written < 50).isTrue();
         }
         assertThat(written).isBetween(250, 450);
         view.close();
-        assertThat(store.apply(next, new Quota(Long.MAX_VALUE))).isNotNull();
+        assertThat(store.apply(next, new WorkBudget(Long.MAX_VALUE))).isNotNull();
     }
 
     @Test
@@ -159,14 +159,14 @@ class StoreHeapTest {
         KeyValueStore large = store(StoreHeap.UNLIMITED);
         IntStream.range(0, 3000).forEach(i -> large.apply(put(i)));
         byte[] snapshot = TestLog.snapshot(large.view());
-        KeyValueStore roomy = new KeyValueStore(HistorySpace.none(), StoreHeap.UNLIMITED);
+        KeyValueStore spacious = new KeyValueStore(HistorySpace.none(), StoreHeap.UNLIMITED);
         KeyValueStore tight =
                 new KeyValueStore(HistorySpace.none(), new StoreHeap(MIB, 0, Long.MAX_VALUE));
 
-        assertThat(roomy.check(new ByteArrayInputStream(snapshot), true))
+        assertThat(spacious.check(new ByteArrayInputStream(snapshot), true))
                 .hasValueSatisfying(
                         rest -> assertThat(rest.get().digest()).isEqualTo(large.digest()));
-        assertThat(roomy.check(new ByteArrayInputStream(snapshot), false)).isEmpty();
+        assertThat(spacious.check(new ByteArrayInputStream(snapshot), false)).isEmpty();
         assertThat(tight.check(new ByteArrayInputStream(snapshot), true)).isEmpty();
     }
 

@@ -4,7 +4,7 @@ import static io.raftd.kv.TestCommands.restoreOf;
 import static io.raftd.kv.TestCommands.unconditional;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.fixture.Sample;
 import io.raftd.keys.KeyRange;
 import io.raftd.keys.LockKeys;
@@ -53,7 +53,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What readers see while the store goes on, and while it applies a large entry in slices. */
 class StoreReaderTest {
     private static final KeyRange ALL = KeyRange.prefix(new byte[0]);
-    private static final int SLICE = 100 * Quota.KEY;
+    private static final int SLICE = 100 * WorkBudget.KEY;
     private static final int KEYS = 5000;
 
     private final TestLog log = new TestLog();
@@ -64,7 +64,7 @@ class StoreReaderTest {
         StateHash hash = new StateHash(0);
         long keys = 0;
         for (KeyCursor cursor = view.cursor(ALL); cursor.advance(); ) {
-            while (!cursor.resolve(new Quota(SLICE))) {
+            while (!cursor.resolve(new WorkBudget(SLICE))) {
                 assertThat(view.isLost()).isFalse();
             }
             if (cursor.exists()) {
@@ -73,7 +73,7 @@ class StoreReaderTest {
             }
         }
         KeyCount count = view.count(ALL);
-        while (count.advance(new Quota(SLICE))) {}
+        while (count.advance(new WorkBudget(SLICE))) {}
         assertThat(count.value()).isEqualTo(keys);
         return hash.end();
     }
@@ -102,7 +102,7 @@ class StoreReaderTest {
             Entry entry = entries.next(store.reader().revision());
             boolean done = false;
             while (!done) {
-                done = store.apply(entry, new Quota(random.nextInt(1, 4 * SLICE))) != null;
+                done = store.apply(entry, new WorkBudget(random.nextInt(1, 4 * SLICE))) != null;
                 StoreReader reader = store.reader();
                 long revision = random.nextBoolean()
                         ? reader.revision()
@@ -151,7 +151,7 @@ class StoreReaderTest {
         long revision = store.reader().revision();
         long before = contents(0);
         int unseen = 0;
-        while (store.apply(entry, new Quota(SLICE)) == null) {
+        while (store.apply(entry, new WorkBudget(SLICE)) == null) {
             if (store.reader().revision() == revision) {
                 unseen++;
                 assertThat(contents(0)).isEqualTo(before);
@@ -160,7 +160,7 @@ class StoreReaderTest {
                 assertThat(totals().keys()).isEqualTo(keysAfter);
             }
         }
-        assertThat(unseen).isGreaterThanOrEqualTo(KEYS * Quota.KEY / SLICE - 1);
+        assertThat(unseen).isGreaterThanOrEqualTo(KEYS * WorkBudget.KEY / SLICE - 1);
         assertThat(totals().revision()).isEqualTo(revision + 1);
         assertThat(totals().keys()).isEqualTo(keysAfter);
     }
@@ -208,7 +208,7 @@ class StoreReaderTest {
         assertThat(store.reader().oldestRevision()).isEqualTo(revision);
         assertThat(contents(revision - 1)).isEqualTo(before);
         ChangeCursor last = store.reader().changes(revision, KEYS - 1, null);
-        assertThat(last.advance(new Quota(0)) && last.endsRevision()).isTrue();
+        assertThat(last.advance(new WorkBudget(0)) && last.endsRevision()).isTrue();
         assertThat(last.key()).isEqualTo(TestLog.bytes("key999"));
         apply(unconditional(put("new", 0)));
         assertThat(store.reader().oldestRetained()).isEqualTo(revision + 1);
@@ -238,7 +238,7 @@ class StoreReaderTest {
         try (KeyView view = store.reader().keys(revision)) {
             KeyCount count = view.count(ALL);
             int steps = 0;
-            while (count.advance(new Quota(SLICE))) {
+            while (count.advance(new WorkBudget(SLICE))) {
                 steps++;
             }
             assertThat(count.value()).isEqualTo(KEYS);

@@ -20,13 +20,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the history on a disk that lacks the room for all lenders. */
+/** Tests the history on a disk that lacks the space for all referenced changes. */
 class TightHistoryTest {
     enum Load {
         OVERWRITES,
-        /** The new format saves hardly any room here. */
-        FEW_BORROWERS,
-        /** Small changes borrow large values. */
+        /** The new format saves hardly any space here. */
+        FEW_REFERENCES,
+        /** Small changes refer to large values. */
         DELETIONS,
         MIXED
     }
@@ -36,12 +36,12 @@ class TightHistoryTest {
         final long index;
 
         Run(Load load) throws IOException {
-            level = History.BORROWING_LEVEL;
+            level = History.BACK_REFERENCE_LEVEL;
             start(true);
             for (int i = 0; i < 500; i++) {
                 switch (load) {
                     case OVERWRITES -> put("k" + i % 160, 1400);
-                    case FEW_BORROWERS -> put(i % 10 == 0 ? "k" + i % 120 : "new" + i, 2000);
+                    case FEW_REFERENCES -> put(i % 10 == 0 ? "k" + i % 120 : "new" + i, 2000);
                     case DELETIONS -> putOrDelete(i < 400, "k" + (1000 + i % 100));
                     case MIXED ->
                         put("k" + random.nextInt(150), random.nextInt(i % 30 == 0 ? 20_000 : 1500));
@@ -59,11 +59,11 @@ class TightHistoryTest {
             }
         }
 
-        /** Lets another program take the space that the node frees, until {@code room} is left. */
-        Run shrunkTo(long room) {
+        /** Lets another program take the space that the node frees, until {@code space} is left. */
+        Run shrunkTo(long space) {
             for (int i = 0; i < 30; i++) {
                 node.finishJobs();
-                node.disk.space().limit(Math.max(room, node.disk.used()));
+                node.disk.space().limit(Math.max(space, node.disk.used()));
                 node.store.checkFiles();
             }
             node.finishJobs();
@@ -96,9 +96,9 @@ class TightHistoryTest {
         }
 
         /** Goes on with a follower that has received the snapshot. */
-        Run sentTo(long room) throws IOException {
+        Run sentTo(long space) throws IOException {
             FiledStore follower = new FiledStore(new CrashableFiles());
-            follower.disk.space().limit(room);
+            follower.disk.space().limit(space);
             sendTo(follower);
             follower.directory.receiver().markReceived(index);
             node = restart(follower.disk.powerLost(), snapshot);
@@ -152,15 +152,16 @@ class TightHistoryTest {
     static Stream<Arguments> disks() {
         return Stream.of(Load.values())
                 .flatMap(load -> Stream.of(100_000, 200_000, 400_000, 2_000_000)
-                        .map(room -> Arguments.of(load, room)));
+                        .map(space -> Arguments.of(load, space)));
     }
 
     @ParameterizedTest
     @MethodSource("disks")
-    void diskThatShrinksDropsBorrowersWithTheirLenders(Load load, int room) throws IOException {
-        Run run = new Run(load).shrunkTo(room);
+    void diskThatShrinksDropsReferencedChangesAndTheirReferrers(Load load, int space)
+            throws IOException {
+        Run run = new Run(load).shrunkTo(space);
         assertThat(run.oldest()).isGreaterThan(2);
-        assertThat(run.node.disk.used()).isLessThan(room * 7L / 8 + FiledStore.FILE);
+        assertThat(run.node.disk.used()).isLessThan(space * 7L / 8 + FiledStore.FILE);
         assertThat(run.excerpts()).isEmpty();
         long oldest = run.restarted().oldest();
         assertThat(run.sentTo(100_000_000).oldest()).isLessThanOrEqualTo(oldest);
@@ -168,7 +169,7 @@ class TightHistoryTest {
 
     @ParameterizedTest
     @EnumSource(Load.class)
-    void diskWithRoomForTheLendersKeepsItsWholeAllowance(Load load) throws IOException {
+    void diskWithSpaceForReferencedChangesKeepsItsWholeAllowance(Load load) throws IOException {
         Run run = new Run(load).shrunkTo(2_000_000);
         long allowance = run.node.store.keys().history().limit();
         assertThat(run.restarted().reach()).isGreaterThanOrEqualTo(allowance);
@@ -177,27 +178,27 @@ class TightHistoryTest {
 
     @ParameterizedTest
     @MethodSource("disks")
-    void smallReceiverTakesWhatFitsAndGoesOn(Load load, int room) throws IOException {
-        Run run = new Run(load).sentTo(room);
-        assertThat(run.node.disk.used()).isLessThan(room * 7L / 8 + FiledStore.FILE);
+    void smallReceiverTakesWhatFitsAndGoesOn(Load load, int space) throws IOException {
+        Run run = new Run(load).sentTo(space);
+        assertThat(run.node.disk.used()).isLessThan(space * 7L / 8 + FiledStore.FILE);
         run.put("k0", 10);
         assertThat(run.oldest()).isLessThanOrEqualTo(run.revision);
     }
 
     static Stream<Arguments> transfers() {
         return Stream.of(400_000, 100_000_000)
-                .flatMap(room -> Stream.iterate(
+                .flatMap(space -> Stream.iterate(
                                 10_000, sent -> sent <= 150_000, sent -> sent + 30_000)
-                        .map(sent -> Arguments.of(room, sent)));
+                        .map(sent -> Arguments.of(space, sent)));
     }
 
     @ParameterizedTest
     @MethodSource("transfers")
-    void leaderWhoseDiskFillsDuringATransferPassesOnWhatItKeeps(int room, int after)
+    void leaderWhoseDiskFillsDuringATransferPassesOnWhatItKeeps(int space, int after)
             throws IOException {
-        Run run = new Run(Load.FEW_BORROWERS);
+        Run run = new Run(Load.FEW_REFERENCES);
         FiledStore follower = new FiledStore(new CrashableFiles());
-        follower.disk.space().limit(room);
+        follower.disk.space().limit(space);
         follower.directory.write(0, ByteBuffer.allocate(250_000));
         run.sendTo(follower, sent -> run.shrunkTo(sent > after ? 100_000 : 100_000_000));
         long oldest = run.shrunkTo(100_000).restarted().oldest();
@@ -206,7 +207,7 @@ class TightHistoryTest {
         assertThat(run.oldest()).isLessThanOrEqualTo(oldest).isLessThan(run.revision);
     }
 
-    /** Release 1.2.0 offered the revisions from 482 on, which all borrow from the excerpt. */
+    /** Release 1.2.0 offered the revisions from 482 on, which all refer to the excerpt. */
     @Test
     void excerptOfAnEarlierReleaseGivesItsWholeHistory() throws IOException {
         Run run = Run.withExcerpt();
@@ -217,7 +218,7 @@ class TightHistoryTest {
     }
 
     @Test
-    void excerptGoesWithItsBorrowers() throws IOException {
+    void excerptGoesWithItsReferrers() throws IOException {
         Run run = Run.withExcerpt().shrunkTo(200_000);
         assertThat(run.excerpts()).hasSize(1);
 
@@ -231,7 +232,10 @@ class TightHistoryTest {
         assertThat(run.node.warnings).isEmpty();
     }
 
-    /** The jobs lag behind the writes, so changes arrive while their lenders are dropped. */
+    /**
+     * The jobs lag behind the writes, so changes arrive while the ones that they refer to are
+     * dropped.
+     */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})
     void writesGoOnWhileTheDiskShrinks(int seed) throws IOException {
@@ -257,16 +261,17 @@ class TightHistoryTest {
 
     @ParameterizedTest
     @EnumSource(HistoryModel.Damage.class)
-    void damagedExcerptCostsOnlyItsBorrowers(HistoryModel.Damage damage) throws IOException {
+    void damagedExcerptCostsOnlyTheChangesThatReferToIt(HistoryModel.Damage damage)
+            throws IOException {
         Run run = Run.withExcerpt();
-        long borrowers = run.revision;
+        long referrers = run.revision;
         run.put("new", 10);
 
         run.damage(run.node.disk, run.excerpts().get(0), damage);
 
         assertThat(run.verify(run.restart(run.node.disk.killed(), run.snapshot)))
-                .isBetween(borrowers - 10, borrowers + 1);
-        assertThat(run.verify(run.node)).isEqualTo(borrowers + 1);
+                .isBetween(referrers - 10, referrers + 1);
+        assertThat(run.verify(run.node)).isEqualTo(referrers + 1);
         assertThat(run.node.warnings).singleElement().asString().contains("no key is affected");
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the rotation of a log file that has room for two lines. */
+/** Tests the rotation of a log file that has space for two lines. */
 class LogFileTest {
     @TempDir
     private Path directory;

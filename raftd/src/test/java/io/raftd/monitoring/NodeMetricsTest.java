@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Checks the metrics of made-up node states. */
 class NodeMetricsTest {
     @Test
-    void roomIsTheFreeSpaceUntilTheNodeHasMeasuredItsFiles() {
+    void spaceIsTheFreeSpaceUntilTheNodeHasMeasuredItsFiles() {
         MonitoringPages pages = new MonitoringPages(Path.of("."), Thread::new);
         pages.started(new NodeSampler(Runnable::run, () -> SampledNodes.follower(false)));
         assertThat(pages.build("/metrics", List.of()).body())

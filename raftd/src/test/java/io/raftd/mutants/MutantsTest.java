@@ -98,7 +98,7 @@ class MutantsTest {
     @Timeout(value = 1, unit = HOURS)
     void runAMutantOnEachCore() throws Exception {
         for (int i = 0; i < CORES; i++) {
-            // Each run loads the code anew, and is too short for the optimizing compiler.
+            // Each run loads the code again, and is too short for the optimizing compiler.
             workers.add(new TestProcess(OUTPUT.resolve("worker-" + i), "-XX:TieredStopAtLevel=1"));
         }
         List<Mutant> mutants = Mutant.selected();

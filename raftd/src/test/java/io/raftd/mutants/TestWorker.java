@@ -45,7 +45,7 @@ import org.junit.platform.launcher.core.LauncherExecutionRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /**
- * The JVM of a {@link TestProcess}. Each run loads the project and its libraries anew, with the
+ * The JVM of a {@link TestProcess}. Each run loads the project and its libraries again, with the
  * mutant's classes first. Only the JDK and the test frameworks stay, and so stay compiled.
  */
 final class TestWorker {

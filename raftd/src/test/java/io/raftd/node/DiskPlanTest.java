@@ -44,7 +44,7 @@ class DiskPlanTest {
     }
 
     @Test
-    void optionalFilesLeaveTheReserveAndRoomForTheNextSnapshot() {
+    void optionalFilesLeaveTheReserveAndSpaceForTheNextSnapshot() {
         whenever(
                 plan -> plan.historyLimit() + plan.archiveLimit() > 0,
                 plan -> plan.used().log()
@@ -52,31 +52,31 @@ class DiskPlanTest {
                                 + plan.archiveLimit()
                                 + 2 * plan.nextSnapshotBytes()
                                 + plan.reserve()
-                        <= plan.room());
+                        <= plan.space());
     }
 
     @Test
-    void lendersTakeFromTheArchiveAndAtMostHalfOfTheReserve() {
+    void referencedChangesTakeFromTheArchiveAndAtMostHalfOfTheReserve() {
         whenever(
                 plan -> plan.historyCapacity() > 0
                         && plan.used().history()
                                 <= Math.min(
                                         plan.historyCapacity(),
-                                        plan.historyLimit() + DiskPlan.MAX_LENDER_BYTES),
+                                        plan.historyLimit() + DiskPlan.MAX_REFERENCED_BYTES),
                 plan -> plan.used().log()
                                 + plan.used().history()
                                 + plan.archiveLimit()
                                 + 2 * plan.nextSnapshotBytes()
                                 + plan.reserve() / 2
-                        <= plan.room());
+                        <= plan.space());
     }
 
     @Test
-    void logLeavesTheReserveAndRoomForTheNextSnapshot() {
+    void logLeavesTheReserveAndSpaceForTheNextSnapshot() {
         whenever(
                 plan -> plan.logLimit() > 0,
                 plan -> plan.logLimit() + 2 * plan.nextSnapshotBytes() + plan.reserve()
-                        <= plan.room());
+                        <= plan.space());
     }
 
     @Test
@@ -96,21 +96,21 @@ class DiskPlanTest {
     @Test
     void aTenthOfTheDiskInDataRaisesNoAlarmWhateverIsKept() {
         whenever(
-                plan -> plan.room() >= 250 * MIB
-                        && plan.nextSnapshotBytes() <= plan.room() / 10
+                plan -> plan.space() >= 250 * MIB
+                        && plan.nextSnapshotBytes() <= plan.space() / 10
                         && plan.used().log() <= plan.logLimit(),
                 plan -> !isLow(plan));
     }
 
     @Test
-    void diskIsLowBeforeTheLogLosesItsRoom() {
+    void diskIsLowBeforeTheLogLosesItsSpace() {
         whenever(plan -> plan.logLimit() < 24 * MIB, DiskPlanTest::isLow);
     }
 
     @Test
-    void diskIsLowIfTheLogLeavesNoRoomForASnapshot() {
+    void diskIsLowIfTheLogLeavesNoSpaceForASnapshot() {
         whenever(
-                plan -> plan.room() - plan.used().log() < 2 * plan.nextSnapshotBytes(),
+                plan -> plan.space() - plan.used().log() < 2 * plan.nextSnapshotBytes(),
                 DiskPlanTest::isLow);
     }
 }

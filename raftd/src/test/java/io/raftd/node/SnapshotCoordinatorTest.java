@@ -7,7 +7,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.node.port.DiskPlan;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
@@ -187,7 +187,7 @@ class SnapshotCoordinatorTest {
             unwritten = ready.write() == null ? unwritten : ready.write();
             ready.fetches().forEach(f -> n1.fetched(f, List.of(GENESIS)));
             for (Entry e : ready.committed()) {
-                machine.apply(List.of(e), new Quota(1), (applied, result) -> {});
+                machine.apply(List.of(e), new WorkBudget(1), (applied, result) -> {});
                 coordinator.applied(e);
             }
             coordinator.execute(ready, time);

@@ -525,7 +525,7 @@ class SnapshotInputsTest {
     }
 
     @Test
-    void burstIsAcceptedOnlyAsFarAsTheDiskHasRoom() {
+    void burstIsAcceptedOnlyAsFarAsTheDiskHasSpace() {
         files.space().limit(files.used() + 400_000);
         write(1);
         Answers<StateMachine.Result> answers = new Answers<>();
@@ -543,7 +543,7 @@ class SnapshotInputsTest {
     }
 
     @Test
-    void snapshotLeavesTheRoomOfAcceptedWrites() {
+    void snapshotLeavesTheSpaceOfAcceptedWrites() {
         write(500_000);
         files.space().limit(files.used() + 800_000);
         Answers<Snapshot> snapshot = take(Long.MAX_VALUE);
@@ -611,7 +611,7 @@ class SnapshotInputsTest {
     }
 
     @Test
-    void entriesLeaveTheRoomOfASnapshotInProgress() throws IOException {
+    void entriesLeaveTheSpaceOfASnapshotInProgress() throws IOException {
         write(500_000);
         turn();
         files.space().limit(files.used() + 900_000);
@@ -629,7 +629,7 @@ class SnapshotInputsTest {
     }
 
     @Test
-    void entriesLeaveTheRoomOfASnapshotThatHasYetToStart() throws IOException {
+    void entriesLeaveTheSpaceOfASnapshotThatHasYetToStart() throws IOException {
         files.space().limit(3_000_000);
         Answers<StateMachine.Result> answers;
         do {

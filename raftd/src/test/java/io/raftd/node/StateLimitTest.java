@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
 import io.raftd.capacity.MemoryPlan;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.kv.command.Query;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
@@ -110,7 +110,7 @@ class StateLimitTest {
         state.heapBytes = heapBytes;
         state.growth = growth;
         if (machine.applied() == 0) {
-            machine.apply(List.of(GENESIS), new Quota(1), (applied, result) -> {});
+            machine.apply(List.of(GENESIS), new WorkBudget(1), (applied, result) -> {});
         }
         StateBudget budget = new StateBudget(MAX, chosen, MAX);
         Refusal refusal = new StateLimit(
@@ -231,7 +231,7 @@ class StateLimitTest {
     }
 
     @Test
-    void theDefaultLeavesRoomForTheStateTwice() {
+    void theDefaultLeavesSpaceForTheStateTwice() {
         for (long heap : new long[] {48 * MIB, 128 * MIB, 512 * MIB, 64L << 30}) {
             StateBudget budget = StateBudget.of(0, heap);
             assertThat(budget.maxBytes()).isEqualTo(budget.twiceBytes()).isPositive();

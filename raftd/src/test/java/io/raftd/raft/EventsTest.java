@@ -9,10 +9,10 @@ import io.raftd.raft.model.ElectionResult;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Event.LeaderContact;
 import io.raftd.raft.model.Event.StepDownReason;
-import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
+import io.raftd.raft.model.TransferCause;
 import io.raftd.raft.model.VoteReason;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,9 +85,9 @@ class EventsTest {
     void electionEventsIdentifyLeadershipTransfer() {
         cluster.turn("n1", raft -> raft.transferLeadership(N3));
         cluster.settle();
-        assertThat(of("n1", Event.HandoverBegun.class))
-                .containsExactly(
-                        new Event.HandoverBegun(1, N3, false, false, HandoverCause.REQUESTED));
+        assertThat(of("n1", Event.LeadershipTransferBegun.class))
+                .containsExactly(new Event.LeadershipTransferBegun(
+                        1, N3, false, false, TransferCause.REQUESTED));
         assertThat(of("n1", Event.SteppedDown.class))
                 .containsExactly(new Event.SteppedDown(1, StepDownReason.HANDED_OVER, N3));
         assertThat(of("n1", Event.VoteCast.class))
@@ -103,8 +103,8 @@ class EventsTest {
         cluster.crash("n3");
         cluster.turn("n1", raft -> raft.transferLeadership(N3));
         cluster.elapse(2 * TestCluster.ELECTION_TIMEOUT);
-        assertThat(of("n1", Event.HandoverFailed.class))
-                .containsExactly(new Event.HandoverFailed(1, N3));
+        assertThat(of("n1", Event.LeadershipTransferFailed.class))
+                .containsExactly(new Event.LeadershipTransferFailed(1, N3));
         assertThat(of("n1", Event.SteppedDown.class)).isEmpty();
     }
 

@@ -1,12 +1,12 @@
 package io.raftd.raft;
 
 import io.raftd.raft.model.Entry;
-import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.Message.AppendEntries;
 import io.raftd.raft.model.Message.AppendReply;
 import io.raftd.raft.model.Message.RequestVote;
 import io.raftd.raft.model.Message.TimeoutNow;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.TransferCause;
 
 import java.util.List;
 
@@ -21,7 +21,7 @@ public final class PlainMessages {
             long lastIndex,
             long lastTerm,
             boolean transfer) {
-        return new RequestVote(from, to, term, lastIndex, lastTerm, transfer, HandoverCause.OTHER);
+        return new RequestVote(from, to, term, lastIndex, lastTerm, transfer, TransferCause.OTHER);
     }
 
     /** Returns a message for a receiver that is not known to have acknowledged anything. */
@@ -46,6 +46,6 @@ public final class PlainMessages {
     }
 
     public static TimeoutNow timeoutNow(ReplicaId from, ReplicaId to, long term) {
-        return new TimeoutNow(from, to, term, HandoverCause.OTHER);
+        return new TimeoutNow(from, to, term, TransferCause.OTHER);
     }
 }

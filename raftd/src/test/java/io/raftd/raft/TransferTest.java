@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
 import io.raftd.raft.model.Event.RoleName;
-import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.AppendEntries;
 import io.raftd.raft.model.Message.TimeoutNow;
 import io.raftd.raft.model.Ready;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.TransferCause;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +40,7 @@ class TransferTest {
         TestCluster cluster = led();
         assertThat(transfer(cluster, "n1", N3)).isEqualTo(TransferOutcome.STARTED);
         assertThat(cluster.network)
-                .containsExactly(new TimeoutNow(N1, N3, 1, HandoverCause.REQUESTED));
+                .containsExactly(new TimeoutNow(N1, N3, 1, TransferCause.REQUESTED));
         cluster.settle();
         assertThat(cluster.leader()).isEqualTo("n3");
         assertThat(cluster.raft("n3").term()).isEqualTo(2);

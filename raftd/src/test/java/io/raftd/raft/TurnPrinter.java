@@ -88,11 +88,11 @@ final class TurnPrinter {
                 "hears no quorum: silent are"
                         + e.silent().stream().map(s -> " " + name(s)).collect(Collectors.joining());
             case Event.QuorumRegained e -> "knows a quorum again, after " + e.lostMs() + " ms";
-            case Event.HandoverBegun e ->
+            case Event.LeadershipTransferBegun e ->
                 "hands over to " + name(e.target())
                         + (e.diskStalled() ? ", its disk being stalled" : "")
                         + (e.diskFull() ? ", its disk being full" : "");
-            case Event.HandoverFailed e -> "does not hand over to " + name(e.target());
+            case Event.LeadershipTransferFailed e -> "does not hand over to " + name(e.target());
             case Event.SnapshotTaken e -> "has taken snapshot" + at(e.index(), e.snapshotTerm());
             case Event.SnapshotSent e ->
                 "has sent " + name(e.peer()) + " snapshot" + at(e.index(), e.snapshotTerm());

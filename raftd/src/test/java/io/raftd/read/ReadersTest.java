@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.DrivenStore;
 import io.raftd.kv.KeyValueStore;
@@ -71,7 +71,7 @@ class ReadersTest {
     }
 
     @Test
-    void searchForAnOldValueIsChargedToTheQuota() {
+    void searchForAnOldValueIsChargedToTheBudget() {
         long revision = store.put(1, "busy");
         for (String key : List.of("other", "busy")) {
             for (int i = 0; i < 1000; i++) {
@@ -84,10 +84,10 @@ class ReadersTest {
                 source.keys(),
                 KeySource.at(open("other"), revision, KeyRange.of(key))
                         .lookUp(Walk.iterate(key, last -> null)))) {
-            Quota slice = new Quota(100 * Quota.KEY);
+            WorkBudget slice = new WorkBudget(100 * WorkBudget.KEY);
             assertThat(walk.next(slice)).isNull();
             assertThat(slice.isUsedUp()).isTrue();
-            assertThat(requireNonNull(walk.next(new Quota(Long.MAX_VALUE))).valueLength())
+            assertThat(requireNonNull(walk.next(new WorkBudget(Long.MAX_VALUE))).valueLength())
                     .isOne();
         }
     }
@@ -163,11 +163,11 @@ class ReadersTest {
     private static List<String> items(KeySource source) {
         List<String> items = new ArrayList<>();
         for (Walk<KeyCursor> keys = source.keys(); !keys.isDone(); ) {
-            KeyCursor key = keys.next(new Quota(1));
+            KeyCursor key = keys.next(new WorkBudget(1));
             if (key != null) {
                 items.add(text(key.item()));
                 Walk<KeyCursor> again = source.lookUp(Walk.iterate(key.key(), last -> null));
-                assertThat(text(requireNonNull(again.next(new Quota(Long.MAX_VALUE)))
+                assertThat(text(requireNonNull(again.next(new WorkBudget(Long.MAX_VALUE)))
                                 .item()))
                         .isEqualTo(text(key.item()));
             }
@@ -175,7 +175,7 @@ class ReadersTest {
         Walk<Long> count = source.count();
         Long counted = null;
         while (!count.isDone()) {
-            counted = count.next(new Quota(1));
+            counted = count.next(new WorkBudget(1));
         }
         assertThat(counted).isEqualTo(items.size());
         return items;

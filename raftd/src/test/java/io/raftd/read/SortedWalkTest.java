@@ -2,7 +2,7 @@ package io.raftd.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -40,7 +40,7 @@ class SortedWalkTest {
                     bytes);
             List<SortedWalk.Entry> sorted = new ArrayList<>();
             while (!walk.isDone()) {
-                Optional.ofNullable(walk.next(new Quota(1))).ifPresent(sorted::add);
+                Optional.ofNullable(walk.next(new WorkBudget(1))).ifPresent(sorted::add);
             }
             assertThat(sorted).isEqualTo(expected);
         }

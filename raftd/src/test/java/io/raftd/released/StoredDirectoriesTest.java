@@ -132,7 +132,7 @@ class StoredDirectoriesTest {
             OfflineReplica stored = OfflineReplica.read(files);
             assertThat(stored.firstIndex()).isGreaterThan(index);
             Archive archive = new ArchiveDirectory(files);
-            long base = archive.reach(stored.committedIndex()).bases().get(0).index();
+            long base = archive.retained(stored.committedIndex()).bases().get(0).index();
             var snapshot = new ByteArrayInputStream(archive.snapshot(base, 0, PAGE));
             StateMachine machine = new SnapshotReader(snapshot).load(new KeyValueStore());
             archive.entries(base + 1, index, PAGE).forEach(machine::apply);

@@ -91,7 +91,7 @@ final class CommittedChanges {
      * Returns the oldest revision that wrote a value which the revisions {@code from} to
      * {@code through} replace, or else {@code through}.
      */
-    long oldestLender(long from, long through) {
+    long oldestReferenced(long from, long through) {
         return byRevision.subMap(from, through + 1).values().stream()
                 .flatMap(List::stream)
                 .map(Change::previous)

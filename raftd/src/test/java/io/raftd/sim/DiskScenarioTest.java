@@ -374,10 +374,10 @@ class DiskScenarioTest {
     @Case("S14")
     @Test
     void recoversFromCrashInTruncationAcrossSegments() {
-        int room = write(Scenario.of(3), Integer.MAX_VALUE) - 2;
+        int space = write(Scenario.of(3), Integer.MAX_VALUE) - 2;
         Scenario cluster = Scenario.of(3);
         SimNode old = cluster.leader();
-        write(cluster, room);
+        write(cluster, space);
         cluster.isolate(old);
         long last = lastIndex(old) + 2;
         cluster.put(old, "k", new byte[1_000]);

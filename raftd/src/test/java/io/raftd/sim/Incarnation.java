@@ -10,7 +10,7 @@ import io.raftd.assembly.NodeSetup;
 import io.raftd.assembly.Shutdown;
 import io.raftd.assembly.StoredData;
 import io.raftd.capacity.MemoryPlan;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.command.Item;
@@ -32,9 +32,9 @@ import io.raftd.protocol.Endpoint;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Event.RoleName;
-import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.LogSummary;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.TransferCause;
 import io.raftd.read.KeySource;
 import io.raftd.read.Reader;
 import io.raftd.read.Walk;
@@ -350,7 +350,7 @@ final class Incarnation implements NodeHost {
             KeyRange range = KeyRange.prefix(prefix.getBytes(UTF_8));
             Walk<Item> walk =
                     KeySource.at(reader, reader.revision(), range).keys().map(KeyCursor::item);
-            Quota unlimited = new Quota(Long.MAX_VALUE);
+            WorkBudget unlimited = new WorkBudget(Long.MAX_VALUE);
             while (!walk.isDone()) {
                 Optional.ofNullable(walk.next(unlimited)).ifPresent(items::add);
             }
@@ -487,7 +487,8 @@ final class Incarnation implements NodeHost {
         if (event instanceof Event.RoleChanged e && e.to() == RoleName.CANDIDATE) {
             world.invariants().elections().begins(e.term(), recovered.self());
         }
-        if (event instanceof Event.HandoverBegun e && e.cause() == HandoverCause.PRIORITY) {
+        if (event instanceof Event.LeadershipTransferBegun e
+                && e.cause() == TransferCause.PRIORITY) {
             world.priorities().handedTo(e.target().node());
         }
         if (event instanceof Event.ConfigurationChanged e) {

@@ -25,10 +25,10 @@ record MemoryBounds(Settings settings, long inboxBytes, Supplier<StateBudget> st
     private static final int LARGEST_ENTRY = 8 << 10;
 
     /**
-     * The size of the two upkeep commands, which the store itself requests, for example to expire
-     * leases. A leader may propose them even if its inbox is full.
+     * The size of the two maintenance commands, which the store itself requests, for example to
+     * expire leases. A leader may propose them even if its inbox is full.
      */
-    private static final int UPKEEP_BYTES = 2 * (Entry.HEADER + 51);
+    private static final int MAINTENANCE_BYTES = 2 * (Entry.HEADER + 51);
 
     private static final int KINDS = Message.class.getPermittedSubclasses().length;
 
@@ -42,9 +42,10 @@ record MemoryBounds(Settings settings, long inboxBytes, Supplier<StateBudget> st
         PendingWork pending = s.pending();
         Backlog log = pending.backlog();
         Configuration used = s.membership().configuration();
-        int upkeep = used != null && used.featureLevel() >= MvccCommand.LEVEL ? UPKEEP_BYTES : 0;
-        atMost(s, "bytes of commands", pending.commandBytes(), inboxBytes + upkeep);
-        atMost(s, "bytes before the disk", log.undurableBytes(), maxUndurable(upkeep));
+        int maintenance =
+                used != null && used.featureLevel() >= MvccCommand.LEVEL ? MAINTENANCE_BYTES : 0;
+        atMost(s, "bytes of commands", pending.commandBytes(), inboxBytes + maintenance);
+        atMost(s, "bytes before the disk", log.undurableBytes(), maxUndurable(maintenance));
         atMost(s, "messages held", log.held(), (long) KINDS * known);
         if (log.fetches() > 0) {
             atMost(s, "fetches", log.fetches(), members(s.membership().configuration()));
@@ -82,8 +83,8 @@ record MemoryBounds(Settings settings, long inboxBytes, Supplier<StateBudget> st
      * its no-op entry. The factor is two because a leader just below {@code inboxBytes} can still
      * accept another full inbox of commands.
      */
-    private long maxUndurable(int upkeep) {
-        return Math.max(maxInFlight(), 2 * inboxBytes + upkeep) + Entry.HEADER;
+    private long maxUndurable(int maintenance) {
+        return Math.max(maxInFlight(), 2 * inboxBytes + maintenance) + Entry.HEADER;
     }
 
     private static void atMost(NodeStatus s, String what, long is, long most) {

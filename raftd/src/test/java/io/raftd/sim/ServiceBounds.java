@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.raftd.capacity.MemoryPlan;
 import io.raftd.capacity.clients.Pool;
-import io.raftd.capacity.work.Quota;
 import io.raftd.capacity.work.Scheduler;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.kv.StoreHeap;
 import io.raftd.security.Credentials;
 import io.raftd.server.store.StoreServices;
@@ -16,7 +16,7 @@ import java.util.Map;
 /**
  * Checks what the reads and watches of one process cost: the work of each turn, and the bytes that
  * each pool holds. The clients count the work themselves, so that it is seen even if it was never
- * charged to a quota.
+ * charged to a budget.
  */
 final class ServiceBounds {
     /** The heap of a simulated node. It is small, so that a run can fill the pools. */
@@ -63,7 +63,7 @@ final class ServiceBounds {
 
     /** Counts an item or a change that a client is given in this turn. */
     void served(long bytes) {
-        work += Quota.KEY / 4 + bytes;
+        work += WorkBudget.KEY / 4 + bytes;
     }
 
     /** Charges a watch to the connection of a client, or returns false if the pool refuses it. */

@@ -119,11 +119,11 @@ final class SimHistory {
 
     /**
      * Returns whether the heap may be unable to describe all that a revision needs. A revision is
-     * lost with its chunk, and a chunk with any change that it borrows from.
+     * lost with its chunk, and a chunk with any change that it refers to.
      */
     private boolean exceedsHeap(long revision) {
         long changesInChunk = bufferBytes / CHUNKS_IN_BUFFER / LEAST_CHANGE_BYTES;
-        long needed = committed.oldestLender(revision - changesInChunk + 1, revision);
+        long needed = committed.oldestReferenced(revision - changesInChunk + 1, revision);
         return committed.countFrom(needed) > MOST_CHUNKS;
     }
 

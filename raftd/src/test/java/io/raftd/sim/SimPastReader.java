@@ -53,10 +53,10 @@ final class SimPastReader {
                 .keys()
                 .map(KeyCursor::item);
         Iterator<Item> rest = requireNonNull(expected).iterator();
-        services.scheduler().lane().submit(quota -> {
-            while (!reader.isClosed() && !quota.isUsedUp()) {
+        services.scheduler().lane().submit(budget -> {
+            while (!reader.isClosed() && !budget.isUsedUp()) {
                 boolean done = items.isDone();
-                Item item = done ? null : items.next(quota);
+                Item item = done ? null : items.next(budget);
                 Violation.unless(
                         item == null && !done
                                 || CommittedChanges.same(item, rest.hasNext() ? rest.next() : null),

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.raftd.capacity.work.Job;
 import io.raftd.capacity.work.Lane;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.mvcc.KeyCursor;
@@ -127,12 +127,12 @@ final class SimReader {
         }
 
         @Override
-        public boolean run(Quota quota) {
+        public boolean run(WorkBudget budget) {
             if (reader.isClosed()) {
                 return false;
             }
-            while (!items.isDone() && !quota.isUsedUp()) {
-                Item item = items.next(quota);
+            while (!items.isDone() && !budget.isUsedUp()) {
+                Item item = items.next(budget);
                 if (item != null) {
                     process.bounds().served(item.bytes());
                     check(item);

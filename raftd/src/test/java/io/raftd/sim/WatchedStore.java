@@ -2,7 +2,7 @@ package io.raftd.sim;
 
 import static java.util.Objects.requireNonNull;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.StoreProbe;
 import io.raftd.kv.command.CommandResult;
@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * result and the state's digest. The simulator compares both values across nodes.
  */
 final class WatchedStore implements StateMachine {
-    /** A turn may overdraw its quota by one small revision. */
-    private static final long MAX_CHANGES_PER_TURN = Node.APPLIED_PER_TURN / Quota.KEY + 256;
+    /** A turn may overdraw its budget by one small revision. */
+    private static final long MAX_CHANGES_PER_TURN = Node.APPLIED_PER_TURN / WorkBudget.KEY + 256;
 
     private final KeyValueStore store;
     private final Invariants.Watched watched;
@@ -41,7 +41,7 @@ final class WatchedStore implements StateMachine {
     /** Whether the store was loaded from a snapshot and has not applied an entry since. */
     private boolean fresh;
 
-    private @Nullable Quota turn;
+    private @Nullable WorkBudget turn;
     private final Map<Foreseen, Renewed> foreseen = new HashMap<>();
     private long changesInTurn;
 
@@ -70,14 +70,14 @@ final class WatchedStore implements StateMachine {
 
     @Override
     public CommandResult apply(Entry entry) {
-        return requireNonNull(apply(entry, new Quota(Long.MAX_VALUE)));
+        return requireNonNull(apply(entry, new WorkBudget(Long.MAX_VALUE)));
     }
 
     @Override
-    public @Nullable CommandResult apply(Entry entry, Quota quota) {
+    public @Nullable CommandResult apply(Entry entry, WorkBudget budget) {
         if (coordination.isStalled(entry)) {
-            quota.spend(1);
-            quota.suspend();
+            budget.spend(1);
+            budget.suspend();
             return null;
         }
         if (fresh) {
@@ -87,8 +87,8 @@ final class WatchedStore implements StateMachine {
         // Readers see each complete revision, even while its entry still expires further leases.
         coordination.applied(entry);
         LongSupplier changes = StoreProbe.countChanges(store);
-        CommandResult result = store.apply(entry, quota);
-        checkTurn(quota, changes.getAsLong());
+        CommandResult result = store.apply(entry, budget);
+        checkTurn(budget, changes.getAsLong());
         if (result != null) {
             checkForecast(entry, result);
             watched.applied(entry, result, store.digest());
@@ -122,10 +122,10 @@ final class WatchedStore implements StateMachine {
                 result);
     }
 
-    /** Checks that a turn stays short. The node makes one quota for each turn. */
-    private void checkTurn(Quota quota, long changes) {
-        changesInTurn = quota.equals(turn) ? changesInTurn + changes : changes;
-        turn = quota;
+    /** Checks that a turn stays short. The node makes one budget for each turn. */
+    private void checkTurn(WorkBudget budget, long changes) {
+        changesInTurn = budget.equals(turn) ? changesInTurn + changes : changes;
+        turn = budget;
         Violation.unless(
                 changesInTurn <= MAX_CHANGES_PER_TURN,
                 "Bounds: one turn has changed %d keys, may change %d",
@@ -221,8 +221,8 @@ final class WatchedStore implements StateMachine {
     }
 
     @Override
-    public List<byte[]> upkeep(long nowMs, long maxStateBytes) {
-        return store.upkeep(nowMs, Math.min(maxStateBytes, 8 * coordination.historyBytes()));
+    public List<byte[]> maintenance(long nowMs, long maxStateBytes) {
+        return store.maintenance(nowMs, Math.min(maxStateBytes, 8 * coordination.historyBytes()));
     }
 
     @Override

@@ -85,8 +85,8 @@ class ArchiveTest {
 
     @Test
     void readsEveryEntryAndSnapshotInAnyOrder() throws IOException {
-        Archive.Reach reach = archive.reach(61);
-        assertThat(reach.bases()).extracting(Archive.Base::index).containsExactly(0L, 31L, 61L);
+        Archive.Retained retained = archive.retained(61);
+        assertThat(retained.bases()).extracting(Archive.Base::index).containsExactly(0L, 31L, 61L);
         assertThat(archive.snapshot(31, 0, 1 << 20))
                 .isEqualTo(PeerSnapshot.after(log.get(30)).bytes());
         Random random = new Random(1);
@@ -164,10 +164,10 @@ class ArchiveTest {
 
     @Case("S25/archive")
     @Test
-    void aMissingSegmentEndsTheReachAndFreesWhatPrecedesIt() throws IOException {
+    void aMissingSegmentEndsTheRetentionAndFreesWhatPrecedesIt() throws IOException {
         List<Path> before = archived();
         Files.delete(before.get(2));
-        assertThat(archive.reach(61).bases())
+        assertThat(archive.retained(61).bases())
                 .extracting(Archive.Base::index)
                 .containsExactly(31L, 61L);
         archive.prune(0);
@@ -191,7 +191,7 @@ class ArchiveTest {
 
     @Test
     void listsWhereTheClockWasSetAndContinuesAsTheLogGrows() throws IOException {
-        assertThat(archive.clockRuns(archive.reach(61)))
+        assertThat(archive.clockRuns(archive.retained(61)))
                 .extracting(Archive.ClockRun::firstIndex, Archive.ClockRun::lastIndex)
                 .containsExactly(tuple(1L, 61L));
         Entry last = last(log);
@@ -199,8 +199,8 @@ class ArchiveTest {
                 new Entry.Place(62, 1, last.crc(), last.clusterTimeMs(), last.wallTimeMs() - 5);
         storage.persist(
                 TestRecords.write(List.of(Entry.encode(EntryType.NOOP, earlier, new byte[0]))));
-        assertThat(archive.clockRuns(archive.reach(61))).hasSize(1);
-        assertThat(archive.clockRuns(archive.reach(62)))
+        assertThat(archive.clockRuns(archive.retained(61))).hasSize(1);
+        assertThat(archive.clockRuns(archive.retained(62)))
                 .extracting(Archive.ClockRun::lastIndex, Archive.ClockRun::stepMs)
                 .containsExactly(tuple(61L, 0L), tuple(62L, -5L));
     }
@@ -208,7 +208,7 @@ class ArchiveTest {
     @Test
     void theClockRunsBeginAfterADamagedSegment() throws IOException {
         long next = Long.parseLong(damageASegment().getFileName().toString().substring(21, 41)) + 1;
-        assertThat(archive.clockRuns(archive.reach(61)))
+        assertThat(archive.clockRuns(archive.retained(61)))
                 .extracting(Archive.ClockRun::firstIndex, Archive.ClockRun::lastIndex)
                 .containsExactly(tuple(next, 61L));
     }
@@ -228,7 +228,7 @@ class ArchiveTest {
         assertThat(archive.entries(32, 32, 0)).containsExactly(log.get(31));
         archive.prune(now + 50_000);
         archive.prune(now + 100_000);
-        assertThat(archive.reach(61).bases())
+        assertThat(archive.retained(61).bases())
                 .extracting(Archive.Base::index)
                 .containsExactly(31L, 61L);
         archive.prune(now + 120_000);
@@ -258,7 +258,9 @@ class ArchiveTest {
     void oldFilesGoAndTheirSpaceWithThem() throws IOException {
         archive.prune(2 * DAY + PeerSnapshot.point(last(log)).wallTimeMs());
         assertThat(archived()).isEmpty();
-        assertThat(archive.reach(61).bases()).extracting(Archive.Base::index).containsExactly(61L);
+        assertThat(archive.retained(61).bases())
+                .extracting(Archive.Base::index)
+                .containsExactly(61L);
         assertNoArchivedFileIsOpen();
     }
 

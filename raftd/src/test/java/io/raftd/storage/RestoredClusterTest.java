@@ -180,13 +180,13 @@ class RestoredClusterTest {
     void fullDiskNeverLeavesPartialNode() throws IOException {
         CrashableFiles whole = new CrashableFiles();
         restoreInto(whole);
-        for (long room = 0; room < whole.used(); room += 997) {
+        for (long space = 0; space < whole.used(); space += 997) {
             CrashableFiles files = new CrashableFiles();
-            files.space().limit(room);
+            files.space().limit(space);
             assertThatThrownBy(() -> restoreInto(files))
                     .isInstanceOfAny(IOException.class, StorageFailure.class);
             files.space().limit(Long.MAX_VALUE);
-            check(files, room + " bytes");
+            check(files, space + " bytes");
         }
     }
 

@@ -75,7 +75,7 @@ class SnapshotCrashTest {
     @Case("S25/archive")
     @Tag("slow")
     @Test
-    void withAnArchiveACrashLeavesTheSameStatesAndATrueReach() throws IOException {
+    void withAnArchiveACrashLeavesTheSameStatesAndATrueRetention() throws IOException {
         DataDirectory.Options archiving =
                 new DataDirectory.Options(64 << 10, new Retention(Duration.ofDays(1), 1 << 30));
         Set<Long> archivedStarts = new HashSet<>();

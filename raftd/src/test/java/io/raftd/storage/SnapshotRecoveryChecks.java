@@ -195,9 +195,9 @@ final class SnapshotRecoveryChecks {
     static long checkReach(CrashableFiles image, SnapshotWorkload workload, String when)
             throws IOException {
         Archive archive = new ArchiveDirectory(image);
-        Archive.Reach reach = archive.reach(0);
+        Archive.Retained retained = archive.retained(0);
         Entry last = null;
-        for (long next = reach.firstIndex(); next <= reach.lastIndex(); next++) {
+        for (long next = retained.firstIndex(); next <= retained.lastIndex(); next++) {
             Entry entry = archive.entries(next, next, 0).get(0);
             assertThat(entry).as(when).isEqualTo(workload.written.get(next));
             last = entry;
@@ -205,6 +205,6 @@ final class SnapshotRecoveryChecks {
         if (last != null) {
             assertThat(last).as(when).isIn(workload.newest, workload.pending);
         }
-        return reach.firstIndex();
+        return retained.firstIndex();
     }
 }

@@ -90,7 +90,7 @@ class BootstrapCodecTest {
     }
 
     private static Frame frame(Birth.Builder header, byte[] body) {
-        return Frame.of(FrameKind.BIRTH, 0, header.build().toByteArray(), body);
+        return Frame.of(FrameKind.BOOTSTRAP, 0, header.build().toByteArray(), body);
     }
 
     @Test

@@ -219,8 +219,8 @@ class ListenerTest {
     void refusesBootstrapFrameOnPeerConnection() throws IOException {
         TestClient peer = peer(h -> h);
         assertThat(peer.frame().kind()).isEqualTo(FrameKind.WELCOME);
-        peer.send(FrameKind.BIRTH, 0, Frame.EMPTY);
-        assertRefused(ErrorCode.INVALID, "BIRTH frame on a connection for MESSAGE", peer);
+        peer.send(FrameKind.BOOTSTRAP, 0, Frame.EMPTY);
+        assertRefused(ErrorCode.INVALID, "BOOTSTRAP frame on a connection for MESSAGE", peer);
     }
 
     @Test

@@ -15,9 +15,9 @@ import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.raft.model.Entry;
-import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.TransferCause;
 import io.raftd.raft.model.VoteReason;
 import io.raftd.transport.wire.PeerMessage;
 import io.raftd.transport.wire.TimeoutNow;
@@ -46,8 +46,8 @@ class MessageCodecTest {
                         requestVote(A, B, 1, 1, 0, false),
                         appendReply(A, B, 7, 12, 99),
                         new Message.AppendReply(A, B, 7, 12, 99, true, 0),
-                        new Message.TimeoutNow(A, B, 7, HandoverCause.PRIORITY),
-                        new Message.RequestVote(A, B, 7, 12, 6, true, HandoverCause.REQUESTED),
+                        new Message.TimeoutNow(A, B, 7, TransferCause.PRIORITY),
+                        new Message.RequestVote(A, B, 7, 12, 6, true, TransferCause.REQUESTED),
                         new Message.AppendReply(A, B, 7, 12, 99, true, 100),
                         new Message.AppendRejected(A, B, 7, 12, 11, 5, 99),
                         new Message.AppendRejected(A, B, 7, 12, 11, 5, 99, true),

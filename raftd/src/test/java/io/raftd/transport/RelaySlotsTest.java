@@ -24,7 +24,7 @@ class RelaySlotsTest {
     }
 
     @Test
-    void longestIdleConnectionMakesRoomButNoneThatAwaitsAnAnswer() throws FrameException {
+    void longestIdleConnectionMakesSpaceButNoneThatAwaitsAnAnswer() throws FrameException {
         RelaySlots.Slot waiting = connect();
         waiting.targetSent();
         waiting.clientSent();

@@ -117,7 +117,7 @@ class ColdWatchesTest {
                         written.values().stream().flatMap(List::stream).sorted().toList());
     }
 
-    /** A slow client opens its watch anew after each MiB, so a whole scan would be quadratic. */
+    /** A slow client opens its watch again after each MiB, so a whole scan would be quadratic. */
     @Test
     void busyWatchBeginsAsSoonHoweverLongTheHistoryIs() {
         int first = readsBeforeTheFirstChange();
@@ -147,7 +147,7 @@ class ColdWatchesTest {
 
     @Test
     void oldValuesAreReadOnlyForTheWatchedKeys() {
-        store.raise(History.BORROWING_LEVEL);
+        store.raise(History.BACK_REFERENCE_LEVEL);
         store.apply(new MvccCommand.TrimHistory(0));
         long from = revision + 1;
         IntStream.range(0, 5000).forEach(i -> store.put(20, "k" + random.nextInt(300)));

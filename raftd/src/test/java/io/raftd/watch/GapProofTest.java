@@ -58,7 +58,7 @@ class GapProofTest {
 
     @BeforeEach
     void raiseLevel() {
-        store.raise(History.BORROWING_LEVEL);
+        store.raise(History.BACK_REFERENCE_LEVEL);
     }
 
     /** Returns the revisions that a new watch is going to get. */

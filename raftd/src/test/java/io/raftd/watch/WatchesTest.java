@@ -41,28 +41,28 @@ class WatchesTest {
     private final class Recorder implements Watcher {
         final List<String> seen = new ArrayList<>();
         final List<WatchPage> pages = new ArrayList<>();
-        final WatchFeed feed = watches.feed(services.scheduler().lane()::submit, this::hasRoom);
+        final WatchFeed feed = watches.feed(services.scheduler().lane()::submit, this::hasSpace);
         final Watch watch;
 
         /** How many more pages the client takes. */
-        long room = Long.MAX_VALUE;
+        long space = Long.MAX_VALUE;
 
         Recorder(String prefix, long from) {
             watch = feed.open(KeyRange.prefix(prefix.getBytes(UTF_8)), from, false, this);
         }
 
-        boolean hasRoom() {
-            return room > 0;
+        boolean hasSpace() {
+            return space > 0;
         }
 
         void allow(long morePages) {
-            room = morePages;
+            space = morePages;
             feed.resume();
         }
 
         @Override
         public void changes(WatchPage page) {
-            room--;
+            space--;
             pages.add(page);
             page.changes()
                     .forEach(change ->
@@ -136,7 +136,7 @@ class WatchesTest {
     }
 
     @Test
-    void watcherWithoutRoomHoldsTheHistoryOnlyBrieflyAndDelaysNobody() {
+    void watcherWithoutSpaceHoldsTheHistoryOnlyBrieflyAndDelaysNobody() {
         Recorder brief = new Recorder("a", 0);
         Recorder stuck = new Recorder("a", 0);
         Recorder reading = new Recorder("a", 0);

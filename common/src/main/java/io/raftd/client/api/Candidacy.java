@@ -55,7 +55,7 @@ public final class Candidacy implements AutoCloseable {
     private boolean lead(HeldLock lock, Task task) throws Exception {
         setLeading(lock);
         lock.keeper.calls.when(
-                lock.keeper.lost, reason -> ClusterCalls.CALLBACKS.execute(() -> depose(lock)));
+                lock.keeper.lost, _ -> ClusterCalls.CALLBACKS.execute(() -> depose(lock)));
         try {
             task.lead(lock);
         } catch (Exception e) {
@@ -104,7 +104,7 @@ public final class Candidacy implements AutoCloseable {
         closed = true;
         thread.interrupt();
         if (Thread.currentThread() != thread) {
-            ended.handle((none, failure) -> true).join();
+            ended.handle((_, _) -> true).join();
         }
     }
 }

@@ -54,7 +54,7 @@ final class ClusterCalls {
     ClusterCalls(AsyncClient wire) {
         this.wire = wire;
         reads = new KeyReads(this);
-        when(wire.stopped(), outcome -> closeResources());
+        when(wire.stopped(), _ -> closeResources());
     }
 
     CompletableFuture<Response> send(Request.Builder request) {
@@ -107,7 +107,7 @@ final class ClusterCalls {
 
     /** Copies a future. The copy completes on the executor. */
     static <T> CompletableFuture<T> handOver(CompletableFuture<T> future, Executor executor) {
-        return future.whenCompleteAsync((value, failure) -> {}, executor);
+        return future.whenCompleteAsync((_, _) -> {}, executor);
     }
 
     /**
@@ -132,7 +132,7 @@ final class ClusterCalls {
     /** Returns {@code future}, and cancels the source as soon as {@code future} is done. */
     static <T> CompletableFuture<T> cancelling(
             CompletableFuture<?> source, CompletableFuture<T> future) {
-        future.whenComplete((value, failure) -> source.cancel(false));
+        future.whenComplete((_, _) -> source.cancel(false));
         return future;
     }
 
@@ -142,7 +142,7 @@ final class ClusterCalls {
      */
     static CompletableFuture<Boolean> settled(CompletableFuture<?> revocation) {
         return revocation
-                .handle((value, failure) -> failure == null)
+                .handle((_, failure) -> failure == null)
                 .completeOnTimeout(false, LINGER_MS, TimeUnit.MILLISECONDS);
     }
 
@@ -155,7 +155,7 @@ final class ClusterCalls {
     void delayClose(long lease, CompletableFuture<?> revocation) {
         CompletableFuture<Boolean> settled = settled(revocation);
         wire.execute(() -> revocations.put(lease, settled));
-        when(settled, succeeded -> revocations.remove(lease));
+        when(settled, _ -> revocations.remove(lease));
     }
 
     /** Adds a resource. If the client is closed, ends the resource and returns false. */
@@ -181,7 +181,7 @@ final class ClusterCalls {
     void close() {
         CompletableFuture.runAsync(this::closeResources, wire)
                 .thenComposeAsync(
-                        none -> CompletableFuture.allOf(
+                        _ -> CompletableFuture.allOf(
                                 revocations.values().toArray(CompletableFuture<?>[]::new)),
                         wire)
                 .join();

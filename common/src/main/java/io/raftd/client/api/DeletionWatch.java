@@ -32,7 +32,7 @@ final class DeletionWatch {
                 .setFrom(revision + 1)
                 .setProgressMs(progressMs)
                 .build();
-        feed = new ChangeFeed(calls.wire, watch, this::changed, failure -> readSoon());
+        feed = new ChangeFeed(calls.wire, watch, this::changed, _ -> readSoon());
         feed.start();
     }
 
@@ -50,7 +50,7 @@ final class DeletionWatch {
                     () -> calls.when(
                             calls.reads.page(TxnOp.get(Keys.of(item.key())).keysOnly()),
                             this::read,
-                            failure -> readSoon()));
+                            _ -> readSoon()));
         }
     }
 

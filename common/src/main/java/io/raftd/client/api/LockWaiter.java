@@ -69,7 +69,7 @@ final class LockWaiter implements ClusterCalls.Resource {
                     giveUp();
                 }
             });
-            calls.when(result, lock -> end(), cancelled -> end());
+            calls.when(result, _ -> end(), _ -> end());
             join();
         }
     }
@@ -89,13 +89,13 @@ final class LockWaiter implements ClusterCalls.Resource {
             return;
         }
         lease = own;
-        step(own, own.lost, reason -> rejoin());
+        step(own, own.lost, _ -> rejoin());
         TxnOp put = TxnOp.put(Bytes.of(LockKeys.key(name, own.id)), options.holder())
                 .lease(own.id);
         step(
                 own,
                 calls.send(Request.newBuilder().setTxn(TxnRequest.of(put).wire)),
-                response -> readQueue(own));
+                _ -> readQueue(own));
     }
 
     private void readQueue(LeaseKeeper own) {
@@ -125,7 +125,7 @@ final class LockWaiter implements ClusterCalls.Resource {
         if (place < 0) {
             rejoin();
         } else if (place == 0) {
-            step(own, own.claim(), claimed -> hold(own, queue.get(0), listing.revision()));
+            step(own, own.claim(), _ -> hold(own, queue.getFirst(), listing.revision()));
         } else if (mayWait()) {
             predecessor = new DeletionWatch(
                     calls, queue.get(place - 1), WatchSource.PROGRESS_MS, () -> readQueue(own));
@@ -148,7 +148,7 @@ final class LockWaiter implements ClusterCalls.Resource {
         DeletionWatch watch = new DeletionWatch(
                 calls, key, progressMs, () -> own.lost.complete(LossReason.KEY_DELETED));
         watch.startAfter(revision);
-        calls.when(own.lost, reason -> watch.stop());
+        calls.when(own.lost, _ -> watch.stop());
         if (!result.complete(Optional.of(new HeldLock(own, name, key.createRevision())))) {
             own.release();
         }
@@ -209,9 +209,7 @@ final class LockWaiter implements ClusterCalls.Resource {
         if (own == null) {
             result.complete(Optional.empty());
         } else {
-            calls.when(
-                    ClusterCalls.settled(own.revoke()),
-                    revoked -> result.complete(Optional.empty()));
+            calls.when(ClusterCalls.settled(own.revoke()), _ -> result.complete(Optional.empty()));
         }
     }
 

@@ -151,7 +151,7 @@ public final class RaftdFutures {
     public CompletableFuture<HeldLease> lease(Duration ttl) {
         return ClusterCalls.handOver(
                 LeaseKeeper.grant(calls, LockOptions.ttl(ttl))
-                        .thenCompose(keeper -> keeper.claim().whenComplete((claimed, failure) -> {
+                        .thenCompose(keeper -> keeper.claim().whenComplete((_, failure) -> {
                             if (failure != null) {
                                 keeper.release();
                             }

@@ -70,13 +70,13 @@ final class WatchSource implements ClusterCalls.Resource {
         List<KeyEvent> events = page.items().stream()
                 .map(item -> new KeyEvent(item, Optional.empty()))
                 .toList();
-        boolean room = events.isEmpty()
+        boolean space = events.isEmpty()
                 || watch.add(new WatchBatch(WatchBatch.Kind.INITIAL, events, revision));
         unlisted = page.more() ? keys.after(page.lastKey()) : null;
         if (unlisted == null) {
-            room = watch.add(new WatchBatch(WatchBatch.Kind.SYNCED, List.of(), revision));
+            space = watch.add(new WatchBatch(WatchBatch.Kind.SYNCED, List.of(), revision));
         }
-        if (room) {
+        if (space) {
             fetch();
         }
     }

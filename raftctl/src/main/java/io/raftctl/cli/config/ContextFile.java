@@ -178,7 +178,7 @@ public final class ContextFile {
     /** Returns whether the file has this context with these settings, in any colour. */
     public boolean defines(String name, Map<String, Object> settings) {
         ClusterContext wanted =
-                new ContextFile(path, home, table(name, settings)).all().get(0);
+                new ContextFile(path, home, table(name, settings)).all().getFirst();
         ClusterContext found = contexts.get(name);
         return found != null
                 && haveSameAddresses(found, wanted)
@@ -206,8 +206,8 @@ public final class ContextFile {
         }
         List<Statement> lines = statementsOf(name);
         StringBuilder rest = textWithout(lines);
-        if (!lines.isEmpty() && lines.get(0).isHeader()) {
-            return rest.insert(lines.get(0).start(), table(name, all)).toString();
+        if (!lines.isEmpty() && lines.getFirst().isHeader()) {
+            return rest.insert(lines.getFirst().start(), table(name, all)).toString();
         }
         String gap = rest.isEmpty() ? "" : rest.toString().endsWith("\n") ? "\n" : "\n\n";
         return rest + gap + table(name, all);

@@ -24,7 +24,7 @@ public final class Canvas {
      */
     public static final int NORMAL = 80;
 
-    /** A canvas of at least this width has room for extra table columns. */
+    /** A canvas of at least this width has space for extra table columns. */
     public static final int WIDE = 100;
 
     private final TextGraphics graphics;

@@ -57,7 +57,7 @@ public final class Grid<T> {
             }
             drawRow(line, slots, slot -> slot.column.cell().of(row, slot.width));
             if (i == selected) {
-                highlight(line, slots.get(0), row);
+                highlight(line, slots.getFirst(), row);
             }
         }
     }

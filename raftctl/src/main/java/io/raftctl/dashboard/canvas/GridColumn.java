@@ -7,8 +7,8 @@ import java.util.function.Function;
  *
  * @param rank the column with the highest rank is the first to be hidden on a narrow screen. A
  *     column of rank 0 is never hidden.
- * @param minWidth room for the values that are to be expected, so that the table does not move when
- *     they change
+ * @param minWidth space for the values that are to be expected, so that the table does not move
+ *     when they change
  */
 public record GridColumn<T>(String header, Align align, int rank, int minWidth, Cell<T> cell) {
     private static final int MIN_REST_WIDTH = 16;

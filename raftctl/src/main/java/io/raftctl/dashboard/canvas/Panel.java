@@ -42,11 +42,11 @@ public record Panel(Spans title, Spans note, Consumer<Canvas> body) {
         }
         int margin = bordered ? 2 : 1;
         Canvas top = canvas.part(margin, 0, canvas.columns() - 2 * margin, 1);
-        int room = top.columns() - top.width(title) - 5;
+        int space = top.columns() - top.width(title) - 5;
         int noteWidth = top.width(note);
         // A value is worth more than the end of a long title. A long note gives way to the title.
-        int shown = noteWidth < MIN_NOTE_WIDTH || room >= MIN_NOTE_WIDTH
-                ? Math.min(noteWidth, Math.max(room, MIN_NOTE_WIDTH))
+        int shown = noteWidth < MIN_NOTE_WIDTH || space >= MIN_NOTE_WIDTH
+                ? Math.min(noteWidth, Math.max(space, MIN_NOTE_WIDTH))
                 : 0;
         int left = top.columns() - (shown == 0 ? 0 : shown + 2);
         label(top, 0, Math.min(top.width(title), left - 2), title);

@@ -90,7 +90,7 @@ final class TextWidth {
                 : 1;
     }
 
-    /** Truncates text to {@code columns}. If there is room, {@code dots} marks the cut. */
+    /** Truncates text to {@code columns}. If there is space, {@code dots} marks the cut. */
     static String fit(String text, int columns, String dots) {
         if (text.length() * 2 <= columns || width(text) <= columns) {
             return text;

@@ -194,7 +194,7 @@ public record DashboardState(
         int leaving = all.size() - SAMPLES - 1;
         if (leaving > 0 && all.get(leaving).timeMs() - all.get(leaving - 1).timeMs() < THINNED_MS) {
             all.remove(leaving);
-        } else if (leaving >= 0 && newest.timeMs() - all.get(0).timeMs() > HOUR_MS) {
+        } else if (leaving >= 0 && newest.timeMs() - all.getFirst().timeMs() > HOUR_MS) {
             all.remove(0);
         }
         return all;

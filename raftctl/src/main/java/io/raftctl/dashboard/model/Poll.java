@@ -3,10 +3,10 @@ package io.raftctl.dashboard.model;
 import io.raftctl.cluster.TrialRead;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.lock.LockSurvey;
-import io.raftctl.log.LogTail;
+import io.raftctl.log.RecentEntries;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.NodeView;
-import io.raftctl.view.Sighting;
+import io.raftctl.view.ProbeResult;
 import io.raftd.protocol.wire.Activity;
 import java.util.HashMap;
 import java.util.List;
@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * The result of polling every node of a cluster once.
  *
  * @param timeMs the time of the poll, in ms since the epoch
- * @param sightings each node's answer to the status request, or the error if the node did not
+ * @param probeResults each node's answer to the status request, or the error if the node did not
  *     answer. A recording of the poll stores these raw answers instead of {@code cluster}.
- * @param cluster the cluster's leader, quorum and health, derived from {@code sightings},
+ * @param cluster the cluster's leader, quorum and health, derived from {@code probeResults},
  *     {@code logs} and {@code readError}
  * @param events the events that the nodes have recorded since the previous poll, in order. In the
  *     first poll, this list holds each node's most recent events.
@@ -33,10 +33,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record Poll(
         long timeMs,
-        List<Sighting> sightings,
+        List<ProbeResult> probeResults,
         ClusterView cluster,
         List<NodeEvent> events,
-        Map<String, LogTail> logs,
+        Map<String, RecentEntries> logs,
         @Nullable String logDenial,
         @Nullable Long readUs,
         @Nullable String readError,
@@ -47,7 +47,7 @@ public record Poll(
     private static final long LATE_MS = 400;
 
     public Poll {
-        sightings = List.copyOf(sightings);
+        probeResults = List.copyOf(probeResults);
         events = List.copyOf(events);
         logs = Map.copyOf(logs);
     }
@@ -60,16 +60,16 @@ public record Poll(
     public static Poll of(
             @Nullable UUID clusterId,
             long timeMs,
-            List<Sighting> sightings,
+            List<ProbeResult> probeResults,
             List<NodeEvent> events,
-            Map<String, LogTail> logs,
+            Map<String, RecentEntries> logs,
             @Nullable Long readUs,
             TrialRead read) {
-        ClusterView view = ClusterView.of(clusterId, sightings, ClusterView.LAG_BY_TIME);
+        ClusterView view = ClusterView.of(clusterId, probeResults, ClusterView.LAG_BY_TIME);
         ClusterView cluster = read.addTo(view);
         return new Poll(
                 timeMs,
-                sightings,
+                probeResults,
                 checkLogs(cluster, logs),
                 events,
                 logs,
@@ -83,8 +83,17 @@ public record Poll(
 
     public Poll with(Map<String, Activity> reports, Map<String, Long> late) {
         return new Poll(
-                timeMs, sightings, cluster, events, logs, logDenial, readUs, readError, locks,
-                reports, late);
+                timeMs,
+                probeResults,
+                cluster,
+                events,
+                logs,
+                logDenial,
+                readUs,
+                readError,
+                locks,
+                reports,
+                late);
     }
 
     /** Returns whether a node's status is old enough to mislead. */
@@ -95,27 +104,45 @@ public record Poll(
     /** Returns a copy of this poll that includes the given list of the cluster's locks. */
     public Poll with(LockSurvey survey) {
         return new Poll(
-                timeMs, sightings, cluster, events, logs, logDenial, readUs, readError, survey,
-                activity, lateMs);
+                timeMs,
+                probeResults,
+                cluster,
+                events,
+                logs,
+                logDenial,
+                readUs,
+                readError,
+                survey,
+                activity,
+                lateMs);
     }
 
     /** Returns a copy of this poll that says why the user may not read the logs. */
     public Poll withLogDenial(@Nullable String denial) {
         return new Poll(
-                timeMs, sightings, cluster, events, logs, denial, readUs, readError, locks,
-                activity, lateMs);
+                timeMs,
+                probeResults,
+                cluster,
+                events,
+                logs,
+                denial,
+                readUs,
+                readError,
+                locks,
+                activity,
+                lateMs);
     }
 
     /** Returns the view, marked as diverged if two members have committed different entries. */
-    private static ClusterView checkLogs(ClusterView view, Map<String, LogTail> logs) {
-        Map<Long, LogTail.Line> committed = new HashMap<>();
+    private static ClusterView checkLogs(ClusterView view, Map<String, RecentEntries> logs) {
+        Map<Long, RecentEntries.Line> committed = new HashMap<>();
         for (NodeView member : view.members()) {
-            LogTail tail = logs.get(member.name());
+            RecentEntries tail = logs.get(member.name());
             if (tail == null || !member.isReachable()) {
                 continue;
             }
-            for (LogTail.Line line : tail.lines()) {
-                LogTail.Line other = line.index() > tail.commitIndex()
+            for (RecentEntries.Line line : tail.lines()) {
+                RecentEntries.Line other = line.index() > tail.commitIndex()
                         ? null
                         : committed.putIfAbsent(line.index(), line);
                 if (other != null && (other.term() != line.term() || other.crc() != line.crc())) {

@@ -167,7 +167,7 @@ public final class ActionDialog implements Popup {
     private void refresh() {
         Action wanted = form.action();
         if (wanted == null || !wanted.equals(action)) {
-            boolean typed = form.controls().get(0) instanceof FormControl.Input;
+            boolean typed = form.controls().getFirst() instanceof FormControl.Input;
             if (typed || wanted == null) {
                 phase = Phase.ASKING;
                 action = null;
@@ -249,7 +249,7 @@ public final class ActionDialog implements Popup {
 
     /** Returns the progress or the result in one line, for use after the dialog has closed. */
     public String summary(Canvas canvas) {
-        return body().get(0).shown(canvas);
+        return body().getFirst().shown(canvas);
     }
 
     private ClusterView cluster() {

@@ -20,8 +20,8 @@ public final class AddForm extends ActionForm {
     public AddForm(List<JoinerView> waiting) {
         super('A', "Add a member", "Add");
         if (!waiting.isEmpty()) {
-            id.fill(waiting.get(0).id());
-            address.fill(waiting.get(0).address());
+            id.fill(waiting.getFirst().id());
+            address.fill(waiting.getFirst().address());
         }
     }
 

@@ -17,10 +17,10 @@ import java.util.stream.Stream;
  * {@link HealthLine} draws the first line. A window with very few rows has only that first line.
  */
 final class ScreenFrame {
-    /** The smallest window width that has room for a dialog for changing the cluster. */
+    /** The smallest window width that has space for a dialog for changing the cluster. */
     static final int COLUMNS = Canvas.NARROW;
 
-    /** The smallest window height that has room for a dialog for changing the cluster. */
+    /** The smallest window height that has space for a dialog for changing the cluster. */
     static final int ROWS = 15;
 
     private static final int MIN_ROWS_FOR_TABS = 7;
@@ -74,12 +74,12 @@ final class ScreenFrame {
         if (!hasTabs()) {
             return;
         }
-        int room = canvas.columns() - canvas.width(tag);
+        int space = canvas.columns() - canvas.width(tag);
         TabForm form = Stream.of(TabForm.values())
                 .filter(each -> canvas.width(IntStream.range(0, panes.size())
                                 .mapToObj(i -> each.of(i, panes.get(i).name(), i == current))
                                 .reduce(Spans.EMPTY, Spans::add))
-                        <= room)
+                        <= space)
                 .findFirst()
                 .orElse(TabForm.NUMBERS);
         int column = 0;

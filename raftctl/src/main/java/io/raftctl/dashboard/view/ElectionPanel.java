@@ -54,7 +54,7 @@ final class ElectionPanel {
                 voters.stream().filter(NodeItem::isCandidate).toList();
         boolean leaderless = !state.isSilent()
                 && !voters.isEmpty()
-                && voters.get(0).cluster().leader() == null;
+                && voters.getFirst().cluster().leader() == null;
         if (candidates.isEmpty() && !leaderless) {
             return false;
         }
@@ -69,7 +69,7 @@ final class ElectionPanel {
         return true;
     }
 
-    /** If there is no room for all voters, the conclusion stays. */
+    /** If there is no space for all voters, the conclusion stays. */
     private void draw(Canvas inside, List<String> conclusion) {
         int rows = Math.max(1, Math.min(lines.size(), inside.rows() - conclusion.size()));
         for (int row = 0; row < rows; row++) {
@@ -114,7 +114,7 @@ final class ElectionPanel {
 
     /** Adds the lines about the first candidate, and returns the conclusion. */
     private String campaign(List<NodeItem> candidates) {
-        NodeItem candidate = candidates.get(0);
+        NodeItem candidate = candidates.getFirst();
         Status status = Objects.requireNonNull(candidate.nodeState().status());
         boolean preVote = NodeRole.PRECANDIDATE.is(status.getRole());
         Campaign campaign = Campaign.of(

@@ -101,7 +101,7 @@ record EventLine(FoldedEvent folded, @Nullable HealedSplit split) implements Vie
             all.put(
                     "repeats",
                     folded.events().size() + " events since "
-                            + Text.time(folded.events().get(0).timeMs()));
+                            + Text.time(folded.events().getFirst().timeMs()));
         }
         event().fields()
                 .forEach((name, value) -> all.put(

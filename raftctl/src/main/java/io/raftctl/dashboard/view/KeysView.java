@@ -151,16 +151,16 @@ final class KeysView implements View<KeyRow> {
         }
         TextBlock block =
                 new TextBlock().wrap(canvas, "", KeyRow.facts(shown.item()), CellStyle.FAINT);
-        int room = canvas.rows() - (shown.changes().isEmpty() ? 0 : 1);
-        boolean fits = block.rows() + lines.size() <= room;
+        int space = canvas.rows() - (shown.changes().isEmpty() ? 0 : 1);
+        boolean fits = block.rows() + lines.size() <= space;
         lines.stream()
-                .limit(Math.max(0, room - block.rows() - (fits ? 0 : 1)))
+                .limit(Math.max(0, space - block.rows() - (fits ? 0 : 1)))
                 .toList()
                 .forEach(line -> block.add(Spans.plain(line)));
         if (!fits) {
             block.add(Spans.faint("Enter shows more"));
         }
         block.draw(canvas);
-        canvas.put(0, room, Spans.faint(String.join("   ", shown.changes())));
+        canvas.put(0, space, Spans.faint(String.join("   ", shown.changes())));
     }
 }

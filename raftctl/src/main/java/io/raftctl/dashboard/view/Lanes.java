@@ -63,7 +63,7 @@ final class Lanes {
     private Spans legend(Canvas canvas) {
         Spans legend = Spans.EMPTY;
         for (Role role : LEGEND) {
-            legend = legend.add(role == LEGEND.get(0) ? "" : "  ", CellStyle.PLAIN)
+            legend = legend.add(role == LEGEND.getFirst() ? "" : "  ", CellStyle.PLAIN)
                     .add(canvas.glyph(glyph(role)), style(role))
                     .add(" " + role.name().toLowerCase(Locale.ROOT), CellStyle.FAINT);
         }
@@ -110,7 +110,7 @@ final class Lanes {
         axis.drawLabels(labels);
     }
 
-    /** Names each term where it begins, if there is room before the next one. */
+    /** Names each term where it begins, if there is space before the next one. */
     private void drawTerms(Canvas line, TimeAxis axis) {
         int end = axis.cells() + 1;
         for (int i = state.changes().size() - 1; i >= 0 && end > 0; i--) {
@@ -154,15 +154,15 @@ final class Lanes {
     }
 
     private static void squeezeIn(Role[] cells, int cell, List<Role> begun) {
-        int room = 0;
-        while (cell - room > 1 && cells[cell - room - 2] == cells[cell - 1]) {
-            room++;
+        int space = 0;
+        while (cell - space > 1 && cells[cell - space - 2] == cells[cell - 1]) {
+            space++;
         }
         List<Role> brief = new ArrayList<>(begun.stream()
                 .filter(role -> role != cells[cell] && role.compareTo(Role.FOLLOWER) > 0)
                 .distinct()
                 .toList());
-        while (brief.size() > room) {
+        while (brief.size() > space) {
             brief.remove(Collections.min(brief));
         }
         for (int i = 0; i < brief.size(); i++) {

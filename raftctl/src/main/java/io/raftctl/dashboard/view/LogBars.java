@@ -30,7 +30,7 @@ final class LogBars {
         if (forks.isEmpty()) {
             return Spans.of("Logs", CellStyle.STRONG);
         }
-        LogFork fork = forks.get(0);
+        LogFork fork = forks.getFirst();
         return Spans.of(
                 "Logs fork at " + (fork.exact() ? "" : "or before ") + "index " + fork.index(),
                 fork.style());

@@ -2,7 +2,7 @@ package io.raftctl.dashboard.view;
 
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeLog;
-import io.raftctl.log.LogTail;
+import io.raftctl.log.RecentEntries;
 import io.raftctl.view.NodeView;
 import io.raftd.protocol.wire.Status;
 
@@ -29,7 +29,7 @@ record LogOutline(
         long commit,
         long snapshot,
         NavigableMap<Long, Long> terms,
-        Map<Long, LogTail.Line> lines) {
+        Map<Long, RecentEntries.Line> lines) {
     static final long UNKNOWN = -1;
 
     /** Keeps sums of indexes from overflowing, whatever a node reports. */
@@ -60,7 +60,7 @@ record LogOutline(
 
     private static LogOutline of(NodeItem node, Status status) {
         NavigableMap<Long, Long> terms = new TreeMap<>();
-        Map<Long, LogTail.Line> lines = new HashMap<>();
+        Map<Long, RecentEntries.Line> lines = new HashMap<>();
         long commit = status.getCommitIndex();
         NodeLog log = node.dashboard().logs().get(node.name());
         if (log != null) {
@@ -135,8 +135,8 @@ record LogOutline(
     }
 
     private boolean differs(LogOutline other, long index) {
-        LogTail.Line mine = lines.get(index);
-        LogTail.Line theirs = other.lines.get(index);
+        RecentEntries.Line mine = lines.get(index);
+        RecentEntries.Line theirs = other.lines.get(index);
         return maxTerm(index) < other.minTerm(index)
                 || other.maxTerm(index) < minTerm(index)
                 || mine != null && theirs != null && mine.crc() != theirs.crc();

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /**
  * Maps the columns of the logs' bars to indexes. The logs are cut where a term or a fork begins.
- * Each stretch gets room by the logarithm of its length, so one entry shows beside a million.
+ * Each stretch gets space by the logarithm of its length, so one entry shows beside a million.
  */
 final class LogScale {
     /** The index at which each column begins, and then the index after the longest log. */
@@ -54,7 +54,7 @@ final class LogScale {
         Stream<Long> branches =
                 forks.stream().flatMap(fork -> Stream.of(fork.index(), fork.last() + 1));
         Stream<Long> oldest = logs.stream().map(LogOutline::first).sorted().limit(1);
-        // Entry 1 is alone in term 0, and needs no room of its own.
+        // Entry 1 is alone in term 0, and needs no space of its own.
         Stream<Long> terms = logs.stream()
                 .flatMap(LogOutline::termStarts)
                 .filter(index -> index > 2)

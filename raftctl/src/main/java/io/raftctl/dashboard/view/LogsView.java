@@ -9,8 +9,8 @@ import io.raftctl.dashboard.canvas.Layout;
 import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.dashboard.view.LogRow.Kind;
-import io.raftctl.dashboard.view.LogRow.NodeEntry;
+import io.raftctl.dashboard.view.LogComparisonRow.Kind;
+import io.raftctl.dashboard.view.LogComparisonRow.NodeEntry;
 import io.raftctl.output.ShortText;
 import io.raftctl.output.Text;
 import io.raftd.protocol.wire.Status;
@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** The dashboard's Log view. It shows each log as a bar, and their last entries side by side. */
-final class LogsView implements View<LogRow> {
+final class LogsView implements View<LogComparisonRow> {
     private static final int MIN_ROWS = 4;
     private static final int MIN_BAR_WIDTH = 44;
     private static final int MAX_HEADER_WIDTH = 4;
@@ -34,12 +34,12 @@ final class LogsView implements View<LogRow> {
     private static final NodeEntry EMPTY = new NodeEntry(Kind.UNKNOWN, null);
 
     @Override
-    public List<LogRow> items(DashboardState state) {
-        return LogRow.all(state);
+    public List<LogComparisonRow> items(DashboardState state) {
+        return LogComparisonRow.all(state);
     }
 
     @Override
-    public void arrange(Layout layout, ViewInput<LogRow> input) {
+    public void arrange(Layout layout, ViewInput<LogComparisonRow> input) {
         Canvas canvas = layout.inside();
         List<NodeItem> nodes = NodeItem.all(input.state());
         boolean numbered =
@@ -70,7 +70,8 @@ final class LogsView implements View<LogRow> {
             return;
         }
         boolean hasCallers = input.items().stream().anyMatch(row -> row.by() != null);
-        Grid<LogRow> entries = new Grid<>(entryColumns(canvas, nodes, numbered, hasCallers));
+        Grid<LogComparisonRow> entries =
+                new Grid<>(entryColumns(canvas, nodes, numbered, hasCallers));
         Panel panel = Panel.of("Entries", inside -> {
             int rows = inside.rows() > MIN_ROWS ? inside.rows() - 1 : inside.rows();
             entries.draw(
@@ -96,7 +97,7 @@ final class LogsView implements View<LogRow> {
         return legend;
     }
 
-    /** Draws the names, the bars, and as many figures as leave the bars enough room. */
+    /** Draws the names, the bars, and as many figures as leave the bars enough space. */
     private static void drawLogs(
             Canvas canvas, LogBars bars, List<NodeItem> nodes, boolean numbered) {
         GridColumn<NodeItem> names =
@@ -148,27 +149,29 @@ final class LogsView implements View<LogRow> {
                         bars.of(node).map(field).filter(index -> index > 0).orElse(null)));
     }
 
-    private static List<GridColumn<LogRow>> entryColumns(
+    private static List<GridColumn<LogComparisonRow>> entryColumns(
             Canvas canvas, List<NodeItem> nodes, boolean numbered, boolean hasCallers) {
-        List<GridColumn<LogRow>> columns = new ArrayList<>();
-        columns.add(GridColumn.<LogRow>right("INDEX", 0, row -> String.valueOf(row.index()))
-                .atLeast(7));
+        List<GridColumn<LogComparisonRow>> columns = new ArrayList<>();
+        columns.add(
+                GridColumn.<LogComparisonRow>right("INDEX", 0, row -> String.valueOf(row.index()))
+                        .atLeast(7));
         columns.add(
                 GridColumn.right("TERM", 0, row -> String.valueOf(row.entry().term())));
         for (NodeItem node : nodes) {
-            columns.add(GridColumn.<LogRow>left(
+            columns.add(GridColumn.<LogComparisonRow>left(
                             numbered ? "#" + node.number() : node.name(),
                             0,
                             row -> canvas.glyph(glyph(kind(row, node))))
                     .styled(row -> style(kind(row, node))));
         }
-        columns.add(GridColumn.<LogRow>left("TYPE", 2, row -> row.entry().type())
-                .atLeast(7)
-                .faint());
         columns.add(
-                GridColumn.<LogRow>right("SIZE", 1, row -> Text.size(row.entry().sizeBytes()))
-                        .atLeast(6));
-        columns.add(GridColumn.<LogRow>left(
+                GridColumn.<LogComparisonRow>left("TYPE", 2, row -> row.entry().type())
+                        .atLeast(7)
+                        .faint());
+        columns.add(GridColumn.<LogComparisonRow>right(
+                        "SIZE", 1, row -> Text.size(row.entry().sizeBytes()))
+                .atLeast(6));
+        columns.add(GridColumn.<LogComparisonRow>left(
                         "TIME",
                         3,
                         row -> ShortText.clock(row.entry().timeMs(), row.entry().timeMs()))
@@ -176,20 +179,20 @@ final class LogsView implements View<LogRow> {
         if (hasCallers) {
             columns.add(callers(canvas, nodes.size()));
         }
-        columns.add(GridColumn.<LogRow>rest("WHAT", LogsView::what)
+        columns.add(GridColumn.<LogComparisonRow>rest("WHAT", LogsView::what)
                 .atLeast(canvas.columns() > Canvas.NARROW ? 34 : 24)
                 .styled(row -> row.state().style));
         return columns;
     }
 
-    private static GridColumn<LogRow> callers(Canvas canvas, int nodes) {
+    private static GridColumn<LogComparisonRow> callers(Canvas canvas, int nodes) {
         boolean fits = canvas.columns() - MARK_WIDTH * nodes >= MIN_WIDTH_FOR_CALLERS;
         int width = canvas.columns() / 6;
         return GridColumn.left(
                 "BY", fits ? 0 : 1, row -> canvas.fitName(ShortText.orNone(row.by()), width));
     }
 
-    private static String what(LogRow row) {
+    private static String what(LogComparisonRow row) {
         String summary = ShortText.orNone(row.summary());
         return switch (row.state()) {
             case CONFLICT, DIVERGED -> row.state().word + ": " + summary;
@@ -197,7 +200,7 @@ final class LogsView implements View<LogRow> {
         };
     }
 
-    private static Kind kind(LogRow row, NodeItem node) {
+    private static Kind kind(LogComparisonRow row, NodeItem node) {
         return row.cells().getOrDefault(node.name(), EMPTY).kind();
     }
 

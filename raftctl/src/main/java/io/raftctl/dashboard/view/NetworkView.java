@@ -120,10 +120,10 @@ final class NetworkView implements View<NodeItem> {
         List<NodeItem> nodes = NodeItem.all(input.state());
         int longest =
                 nodes.stream().mapToInt(node -> canvas.width(node.name())).max().orElse(0);
-        int room = canvas.columns() - Math.max(MIN_NAME_WIDTH, longest + 4);
-        boolean compact = nodes.size() * (CELL_WIDTH + 2) > room;
+        int space = canvas.columns() - Math.max(MIN_NAME_WIDTH, longest + 4);
+        boolean compact = nodes.size() * (CELL_WIDTH + 2) > space;
         int cell = compact ? COMPACT_CELL_WIDTH : CELL_WIDTH;
-        boolean numbered = nodes.size() * (Math.max(longest, cell) + 2) > room;
+        boolean numbered = nodes.size() * (Math.max(longest, cell) + 2) > space;
         List<GridColumn<NodeItem>> columns = new ArrayList<>();
         columns.add(NodeItem.nameColumn(
                 canvas,

@@ -61,7 +61,7 @@ final class Overview implements View<NodeItem> {
         addZones(layout, state);
         ProblemList problems = new ProblemList(state, input.options().mayChange());
         if (!problems.isEmpty()) {
-            // Advice gives way to the lanes and the charts, unless there is no room for them
+            // Advice gives way to the lanes and the charts, unless there is no space for them
             // anyway.
             int besideLanes = layout.rows() - FRAME_ROWS - 2 * state.nodes().size();
             int spare = besideLanes - CHART_ROWS < MIN_PROBLEM_ROWS
@@ -81,7 +81,7 @@ final class Overview implements View<NodeItem> {
         }
         List<HealedSplit> healed = state.healedWithin(HEALED_MS);
         if (problems.isEmpty() && !healed.isEmpty()) {
-            // It takes the place of the problem, because a small screen has no room for events.
+            // It takes the place of the problem, because a small screen has no space for events.
             TextBlock news = new TextBlock();
             news.wrap(inside, "", healed.getLast().detail(), CellStyle.GOOD);
             layout.add(0, Panel.of("The split has healed", news::draw)).rows(news.rows());

@@ -124,7 +124,7 @@ public final class Pane<T extends ViewItem> {
     public boolean selectFork(DashboardState state) {
         if (view instanceof LogsView) {
             for (T item : items(state)) {
-                if (item instanceof LogRow row && row.isFork()) {
+                if (item instanceof LogComparisonRow row && row.isFork()) {
                     filter = "";
                     return select(state, row);
                 }

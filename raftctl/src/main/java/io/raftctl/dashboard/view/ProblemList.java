@@ -66,7 +66,7 @@ final class ProblemList {
             return Panel.of("Autopilot", canvas -> block(canvas, canvas.rows()).draw(canvas));
         }
         return Panel.of("Problems", canvas -> block(canvas, canvas.rows()).draw(canvas))
-                .titled(problems.get(0).isCritical() ? CellStyle.BAD : CellStyle.WARNING)
+                .titled(problems.getFirst().isCritical() ? CellStyle.BAD : CellStyle.WARNING)
                 .noted(String.valueOf(problems.size()));
     }
 

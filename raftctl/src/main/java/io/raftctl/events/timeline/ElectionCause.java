@@ -57,7 +57,7 @@ final class ElectionCause {
         contact = contacts.stream()
                 .filter(each -> each.leader() != null)
                 .findFirst()
-                .orElse(contacts.isEmpty() ? null : contacts.get(0));
+                .orElse(contacts.isEmpty() ? null : contacts.getFirst());
     }
 
     /**
@@ -78,7 +78,7 @@ final class ElectionCause {
             return Cause.LEADER_STOPPED;
         } else if (preceded(EventType.STARTED)) {
             return afterStart();
-        } else if (followsAFailedHandover()) {
+        } else if (followsAFailedTransfer()) {
             return Cause.NEWER_TERM;
         } else if (contact != null && contact.leader() != null) {
             return contact.source().isLeaderGone() ? Cause.LEADER_GONE : Cause.LEADER_SILENT;
@@ -95,10 +95,10 @@ final class ElectionCause {
     /**
      * Returns whether, before this election, the former leader stepped down to hand over to a
      * successor of its choice. Call this only if this election was an ordinary one, and not the
-     * result of a transfer of leadership. True then means that the handover failed, because the
+     * result of a transfer of leadership. True then means that the transfer failed, because the
      * successor's own election did not succeed.
      */
-    private boolean followsAFailedHandover() {
+    private boolean followsAFailedTransfer() {
         NodeEvent resigned = recorded(EventType.STEPPED_DOWN);
         return resigned != null
                 && "handed_over".equals(resigned.reason())
@@ -136,7 +136,7 @@ final class ElectionCause {
             case NEWER_TERM ->
                 Words.after(
                         former
-                                + (followsAFailedHandover()
+                                + (followsAFailedTransfer()
                                         ? "'s handover failed" + motive(rival())
                                         : " saw a newer term on " + rival()),
                         "");

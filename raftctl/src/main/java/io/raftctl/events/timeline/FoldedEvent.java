@@ -127,7 +127,7 @@ public record FoldedEvent(List<NodeEvent> events) {
     }
 
     private String span() {
-        long ms = last().timeMs() - events.get(0).timeMs();
+        long ms = last().timeMs() - events.getFirst().timeMs();
         return ms < 1000 ? "" : " in " + Phrases.duration(ms - ms % 1000);
     }
 }

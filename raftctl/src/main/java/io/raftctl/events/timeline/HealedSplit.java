@@ -33,7 +33,7 @@ public record HealedSplit(
      * leader. The time is measured from the new leader's election, or from when the node lost
      * contact.
      */
-    private static final long REACH_MS = 1000;
+    private static final long RETENTION_MS = 1000;
 
     /**
      * The time within which returning followers are attributed to the same split. It is measured
@@ -62,9 +62,9 @@ public record HealedSplit(
                 lost.put(e.node(), e);
             } else if (e.is(EventType.LEADER_CHANGED)) {
                 NodeEvent since = lost.remove(e.node());
-                if (since != null && e.timeMs() > since.timeMs() + REACH_MS) {
+                if (since != null && e.timeMs() > since.timeMs() + RETENTION_MS) {
                     if (sides.isEmpty()
-                            || e.timeMs() > sides.getLast().get(0).timeMs() + TOGETHER_MS) {
+                            || e.timeMs() > sides.getLast().getFirst().timeMs() + TOGETHER_MS) {
                         sides.add(new ArrayList<>());
                     }
                     sides.getLast().add(e);
@@ -72,7 +72,7 @@ public record HealedSplit(
             }
         }
         return sides.stream()
-                .map(side -> new HealedSplit(side.get(0), List.of(), true, side))
+                .map(side -> new HealedSplit(side.getFirst(), List.of(), true, side))
                 .toList();
     }
 
@@ -101,7 +101,7 @@ public record HealedSplit(
                     return null;
                 }
                 if (e.is(EventType.LEADER_CHANGED) && e.leader() != null) {
-                    boolean late = between.journals.timeMs(e) > next.timeMs() + REACH_MS;
+                    boolean late = between.journals.timeMs(e) > next.timeMs() + RETENTION_MS;
                     boolean split = between.lackedLink() || late && between.othersHadQuorum();
                     return split ? of(e, term) : null;
                 }
@@ -162,7 +162,7 @@ public record HealedSplit(
         if (repairs.isEmpty()) {
             return "and dropped no entries";
         }
-        if (repairs.get(0).is(EventType.SNAPSHOT_INSTALLED)) {
+        if (repairs.getFirst().is(EventType.SNAPSHOT_INSTALLED)) {
             return "a snapshot replaced its log";
         }
         TreeSet<Long> counts =

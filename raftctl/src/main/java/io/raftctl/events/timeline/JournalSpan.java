@@ -46,7 +46,7 @@ final class JournalSpan {
     private JournalSpan(List<NodeEvent> events, boolean jumped) {
         this.events = events;
         this.jumped = jumped;
-        node = events.get(0).node();
+        node = events.getFirst().node();
         intervals = new NodeIntervals(events);
         events.forEach(this::read);
     }
@@ -94,7 +94,9 @@ final class JournalSpan {
 
     /** Returns whether the event belongs to this span. */
     boolean has(NodeEvent e) {
-        return e.node().equals(node) && events.get(0).seq() <= e.seq() && e.seq() <= last().seq();
+        return e.node().equals(node)
+                && events.getFirst().seq() <= e.seq()
+                && e.seq() <= last().seq();
     }
 
     /**

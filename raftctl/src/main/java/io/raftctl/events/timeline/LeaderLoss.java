@@ -386,7 +386,8 @@ final class LeaderLoss {
                 ? timeMs()
                 : Math.min(
                         timeMs(),
-                        afterLastContact(quorumLost.timeMs()) - reports.get(0).electionTimeoutMs());
+                        afterLastContact(quorumLost.timeMs())
+                                - reports.getFirst().electionTimeoutMs());
     }
 
     /**

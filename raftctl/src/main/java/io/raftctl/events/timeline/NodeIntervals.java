@@ -36,7 +36,7 @@ final class NodeIntervals {
     record Fault(Kind kind, long fromMs, long toMs) {}
 
     NodeIntervals(List<NodeEvent> events) {
-        NodeEvent previous = events.get(0);
+        NodeEvent previous = events.getFirst();
         Kind absence = Kind.DOWN;
         for (NodeEvent e : events) {
             if (e.is(EventType.STARTED)) {

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.lock.LockSurvey;
-import io.raftctl.log.LogTail;
+import io.raftctl.log.RecentEntries;
 import io.raftctl.view.ClusterView;
-import io.raftctl.view.Sighting;
+import io.raftctl.view.ProbeResult;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Status;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests what {@link DashboardState} keeps and drops when a new poll of the cluster arrives. */
 class DashboardStateTest {
-    private static Sighting answered(int node) {
+    private static ProbeResult answered(int node) {
         Status.Builder status = Status.newBuilder()
                 .setNode("n" + node)
                 .setDisk(Uuids.bytes(new UUID(1, node)))
@@ -34,22 +34,22 @@ class DashboardStateTest {
                     .setDisk(Uuids.bytes(new UUID(1, i)))
                     .setAddress("h:" + i));
         }
-        return Sighting.answered("h:" + node, status.build(), 0);
+        return ProbeResult.answered("h:" + node, status.build(), 0);
     }
 
-    private static Sighting silent(int node) {
-        return Sighting.of("h:" + node, Advice.of("refused"));
+    private static ProbeResult silent(int node) {
+        return ProbeResult.of("h:" + node, Advice.of("refused"));
     }
 
-    private static Poll poll(long timeMs, Sighting... sightings) {
-        return poll(timeMs, List.of(), sightings);
+    private static Poll poll(long timeMs, ProbeResult... probeResults) {
+        return poll(timeMs, List.of(), probeResults);
     }
 
-    private static Poll poll(long timeMs, List<NodeEvent> events, Sighting... sightings) {
-        ClusterView view = ClusterView.of(List.of(sightings), 10);
+    private static Poll poll(long timeMs, List<NodeEvent> events, ProbeResult... probeResults) {
+        ClusterView view = ClusterView.of(List.of(probeResults), 10);
         return new Poll(
                 timeMs,
-                List.of(sightings),
+                List.of(probeResults),
                 view,
                 events,
                 Map.of(),
@@ -147,8 +147,8 @@ class DashboardStateTest {
     @Test
     void keepsLogOfUnreachableNodeButDropsLogOfUnknownNode() {
         ClusterView all = ClusterView.of(List.of(answered(1), answered(2)), 10);
-        LogTail tail = new LogTail(3, List.of(), List.of());
-        Map<String, LogTail> logs = Map.of("n1", tail, "n2", tail, "n9", tail);
+        RecentEntries tail = new RecentEntries(3, List.of(), List.of());
+        Map<String, RecentEntries> logs = Map.of("n1", tail, "n2", tail, "n9", tail);
         DashboardState state = DashboardState.EMPTY.with(new Poll(
                 1,
                 List.of(),

@@ -92,7 +92,7 @@ class ClientsViewTest {
     }
 
     @Test
-    void restartedNodeBeginsAnew() {
+    void restartedNodeBeginsAgain() {
         poll(50);
         poll(52);
         poll(1);

@@ -16,7 +16,7 @@ import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.lock.LockSurvey;
 import io.raftctl.log.EntryValues;
-import io.raftctl.log.LogTail;
+import io.raftctl.log.RecentEntries;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.Lease;
 import io.raftctl.view.NodeView;
@@ -145,7 +145,7 @@ class GarbageTest {
             events.add(new NodeEvent(Long.MAX_VALUE, NASTY, 1, type, Long.MAX_VALUE, fields));
             events.add(new NodeEvent(Long.MIN_VALUE, "", -1, type, -1, Map.of()));
         }
-        LogTail.Line line = new LogTail.Line(
+        RecentEntries.Line line = new RecentEntries.Line(
                 Long.MAX_VALUE,
                 Long.MIN_VALUE,
                 NASTY,
@@ -158,11 +158,11 @@ class GarbageTest {
                         List.of(new EntryValues.Value(
                                 NASTY, true, ByteString.copyFromUtf8(NASTY), Integer.MAX_VALUE)),
                         false));
-        Map<String, LogTail> logs = new HashMap<>();
+        Map<String, RecentEntries> logs = new HashMap<>();
         for (NodeView node : view.nodes()) {
-            logs.put(node.name(), new LogTail(Long.MAX_VALUE, List.of(line), List.of()));
+            logs.put(node.name(), new RecentEntries(Long.MAX_VALUE, List.of(line), List.of()));
         }
-        logs.put("gone", new LogTail(-1, List.of(), List.of()));
+        logs.put("gone", new RecentEntries(-1, List.of(), List.of()));
         return new UiEvent.Polled(new Poll(
                 0,
                 List.of(),

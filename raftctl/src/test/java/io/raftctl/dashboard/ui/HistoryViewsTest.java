@@ -9,7 +9,7 @@ import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.lock.LockSurvey;
 import io.raftctl.log.EntryValues;
-import io.raftctl.log.LogTail;
+import io.raftctl.log.RecentEntries;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -123,7 +123,7 @@ class HistoryViewsTest {
                 List.of(new EntryValues.Value("colour", false, start, start.size() + 2048)), false);
         TestScreen log = new TestScreen(TestScreen.plain(), new FakeActionRunner(), 80, 30)
                 .on(new PollFixture(3)
-                        .logs(new LogTail.Line(
+                        .logs(new RecentEntries.Line(
                                 120, 3, "command", 64, 0, "put colour", 1, "alice", values))
                         .poll())
                 .type("4");

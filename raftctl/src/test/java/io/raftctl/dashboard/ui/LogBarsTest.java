@@ -65,7 +65,7 @@ class LogBarsTest {
     }
 
     @Test
-    void entriesThatNoNodeHasTakeLittleRoom() {
+    void entriesThatNoNodeHasTakeLittleSpace() {
         cluster.outline("n3", 900_000, 900_000, 3);
         List.of("n1", "n2", "n3").forEach(node -> cluster.status(node).setFirstIndex(890_000));
         assertThat(screen().type("4").text()).containsPattern("n1 +┈{1,10}t3▇+ ");

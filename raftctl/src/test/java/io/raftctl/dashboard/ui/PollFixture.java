@@ -7,8 +7,8 @@ import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.log.EntryValues;
-import io.raftctl.log.LogTail;
-import io.raftctl.view.Sighting;
+import io.raftctl.log.RecentEntries;
+import io.raftctl.view.ProbeResult;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.PeerStatus;
@@ -41,7 +41,7 @@ final class PollFixture {
     private final Map<String, Status.Builder> statuses = new TreeMap<>();
     private final Map<String, String> silent = new LinkedHashMap<>();
     private final List<NodeEvent> events = new ArrayList<>();
-    private final Map<String, LogTail> logs = new LinkedHashMap<>();
+    private final Map<String, RecentEntries> logs = new LinkedHashMap<>();
     private final Map<String, Long> seqs = new LinkedHashMap<>();
     private @Nullable Long readUs = 840L;
     private final Map<String, Long> skews = new HashMap<>();
@@ -253,17 +253,17 @@ final class PollFixture {
 
     /** Sets a node's log tail. Entries before index 110 have term 2, and the rest have term 3. */
     PollFixture log(String node, long first, long last, long commit) {
-        List<LogTail.Line> lines = new ArrayList<>();
+        List<RecentEntries.Line> lines = new ArrayList<>();
         for (long i = first; i <= last; i++) {
             lines.add(line(i, i < 110 ? 2 : 3, (int) i * 7919));
         }
-        logs.put(node, new LogTail(commit, lines, List.of()));
+        logs.put(node, new RecentEntries(commit, lines, List.of()));
         return this;
     }
 
-    private static LogTail.Line line(long index, long term, int crc) {
+    private static RecentEntries.Line line(long index, long term, int crc) {
         boolean noop = index == 110;
-        return new LogTail.Line(
+        return new RecentEntries.Line(
                 index,
                 term,
                 noop ? "noop" : "command",
@@ -280,33 +280,33 @@ final class PollFixture {
      * given term.
      */
     PollFixture fork(String node, long from, long term) {
-        LogTail tail = Objects.requireNonNull(logs.get(node));
-        List<LogTail.Line> lines = new ArrayList<>();
-        for (LogTail.Line line : tail.lines()) {
+        RecentEntries tail = Objects.requireNonNull(logs.get(node));
+        List<RecentEntries.Line> lines = new ArrayList<>();
+        for (RecentEntries.Line line : tail.lines()) {
             boolean own = line.index() >= from;
             lines.add(own ? line(line.index(), term, (int) line.index()) : line);
         }
-        logs.put(node, new LogTail(tail.commitIndex(), lines, List.of()));
+        logs.put(node, new RecentEntries(tail.commitIndex(), lines, List.of()));
         return this;
     }
 
     /** Gives a node a long log, as pairs of index and term. Only the last is in its tail. */
     PollFixture outline(String node, long commit, long... pairs) {
-        List<LogTail.Line> marks = new ArrayList<>();
+        List<RecentEntries.Line> marks = new ArrayList<>();
         for (int i = 0; i < pairs.length; i += 2) {
             marks.add(line(pairs[i], pairs[i + 1], 0));
         }
-        LogTail.Line end = marks.removeLast();
+        RecentEntries.Line end = marks.removeLast();
         status(node).setCommitIndex(commit).setLastIndex(end.index()).setLastTerm(end.term());
-        logs.put(node, new LogTail(commit, List.of(end), marks));
+        logs.put(node, new RecentEntries(commit, List.of(end), marks));
         return this;
     }
 
     /** Gives every node a log tail of this one committed entry. */
-    PollFixture logs(LogTail.Line line) {
+    PollFixture logs(RecentEntries.Line line) {
         statuses.keySet()
                 .forEach(node ->
-                        logs.put(node, new LogTail(line.index(), List.of(line), List.of())));
+                        logs.put(node, new RecentEntries(line.index(), List.of(line), List.of())));
         return this;
     }
 
@@ -314,19 +314,19 @@ final class PollFixture {
         return log("n1", 90, 122, 120).log("n2", 90, 122, 119).log("n3", 95, 120, 118);
     }
 
-    private List<Sighting> sightings() {
-        List<Sighting> sightings = new ArrayList<>();
+    private List<ProbeResult> probeResults() {
+        List<ProbeResult> probeResults = new ArrayList<>();
         statuses.forEach((node, status) -> {
             String error = silent.get(node);
-            sightings.add(
+            probeResults.add(
                     error == null
-                            ? Sighting.answered(
+                            ? ProbeResult.answered(
                                     status.getAddress(),
                                     RecordedStatus.complete(status.build()),
                                     skews.getOrDefault(node, 3L))
-                            : Sighting.of(status.getAddress(), Advice.of(error)));
+                            : ProbeResult.of(status.getAddress(), Advice.of(error)));
         });
-        return sightings;
+        return probeResults;
     }
 
     /**
@@ -337,6 +337,6 @@ final class PollFixture {
         List<NodeEvent> news = List.copyOf(events);
         events.clear();
         return new UiEvent.Polled(
-                Poll.of(null, now, sightings(), news, logs, readUs, TrialRead.NO_PROBLEM));
+                Poll.of(null, now, probeResults(), news, logs, readUs, TrialRead.NO_PROBLEM));
     }
 }

@@ -435,7 +435,7 @@ class OutageTest {
     }
 
     @Test
-    void handoverOfARemovedLeaderDatesTheOutageAfterIt() {
+    void transferByARemovedLeaderDatesTheOutageAfterIt() {
         journals.event("n2", "config_changed", 1, "voters", List.of("n2", "n3", "n4"))
                 .event("n2", "vote_requested", 2, "leader", "n1", "silentMs", 0, "transfer", true)
                 .pause(20_000)

@@ -237,7 +237,7 @@ public final class Pool {
          * account that much more. Otherwise it takes nothing, counts a refusal and returns false.
          */
         public boolean take(long amount) {
-            if (!hasRoomFor(amount)) {
+            if (!hasSpaceFor(amount)) {
                 refusals++;
                 return false;
             }
@@ -246,7 +246,7 @@ public final class Pool {
         }
 
         /** Returns whether {@link #take} would succeed now. */
-        public boolean hasRoomFor(long amount) {
+        public boolean hasSpaceFor(long amount) {
             boolean small = inBytes && own + amount <= SMALL_BYTES;
             long limit = limit();
             long reserve = privileged ? 0 : limit / (small ? 32 : 16);
@@ -288,7 +288,7 @@ public final class Pool {
             }
             if (host != null) {
                 giveWay = close;
-                places.computeIfAbsent(host, first -> new ArrayDeque<>(1)).add(this);
+                places.computeIfAbsent(host, _ -> new ArrayDeque<>(1)).add(this);
             }
             return true;
         }
@@ -318,7 +318,7 @@ public final class Pool {
 
         public void leavePlace() {
             release(1);
-            places.computeIfPresent(host, (same, accounts) -> {
+            places.computeIfPresent(host, (_, accounts) -> {
                 accounts.removeLastOccurrence(this);
                 return accounts.isEmpty() ? null : accounts;
             });

@@ -10,8 +10,8 @@ public interface Job {
      * Works until the job is done or has used up its budget. Returns true if it wants another
      * slice.
      *
-     * <p>To wait, a job either calls {@link Quota#await} and returns true, or returns false and has
-     * itself submitted again later.
+     * <p>To wait, a job either calls {@link WorkBudget#await} and returns true, or returns false
+     * and has itself submitted again later.
      */
-    boolean run(Quota quota);
+    boolean run(WorkBudget budget);
 }

@@ -12,12 +12,12 @@ public final class Lane implements Executor {
     /**
      * The fixed cost of each run of a job, which bounds the runs in a turn even if they do nothing.
      */
-    private static final int SLICE_COST = 4 * Quota.KEY;
+    private static final int SLICE_COST = 4 * WorkBudget.KEY;
 
     private final Scheduler scheduler;
     private final BooleanSupplier ready;
     private final ArrayDeque<Job> jobs = new ArrayDeque<>(2);
-    private Quota quota = new Quota(0);
+    private WorkBudget budget = new WorkBudget(0);
 
     /** Whether the scheduler has this lane in a queue, or is running it. */
     boolean scheduled;
@@ -54,17 +54,17 @@ public final class Lane implements Executor {
      * hold its memory, and a read would keep overwritten data alive.
      */
     public void continueWith(Job job) {
-        if (job.run(quota)) {
+        if (job.run(budget)) {
             submit(job);
         }
     }
 
     /**
-     * Counts work, in the unit of {@link Quota}, against this lane's current slice. It has no
+     * Counts work, in the unit of {@link WorkBudget}, against this lane's current slice. It has no
      * effect while the lane is not running.
      */
     public void spend(long work) {
-        quota.spend(work);
+        budget.spend(work);
     }
 
     /**
@@ -82,22 +82,22 @@ public final class Lane implements Executor {
     }
 
     /**
-     * Runs the lane's jobs until they have done about {@code work}, in the unit of {@link Quota},
-     * or none can run. Returns the work that they did.
+     * Runs the lane's jobs until they have done about {@code work}, in the unit of
+     * {@link WorkBudget}, or none can run. Returns the work that they did.
      */
     long run(long work) {
-        quota = new Quota(work);
-        while (!quota.isUsedUp() && canRun()) {
+        budget = new WorkBudget(work);
+        while (!budget.isUsedUp() && canRun()) {
             Job job = jobs.remove();
-            boolean again = job.run(quota);
-            Signal awaited = quota.takeSignal();
+            boolean again = job.run(budget);
+            Wakeup awaited = budget.takeSignal();
             if (again && awaited != null) {
                 awaited.then(() -> submit(job));
             } else if (again) {
                 jobs.add(job);
             }
-            quota.spend(SLICE_COST);
+            budget.spend(SLICE_COST);
         }
-        return work - quota.left();
+        return work - budget.left();
     }
 }

@@ -12,12 +12,14 @@ import java.util.function.BooleanSupplier;
  */
 public final class Scheduler {
     /**
-     * How much work the jobs may do in one turn, in the unit of {@link Quota}, which is the cost of
-     * encoding one byte. This much work takes about a millisecond.
+     * How much work the jobs may do in one turn, in the unit of {@link WorkBudget}, which is the
+     * cost of encoding one byte. This much work takes about a millisecond.
      */
     public static final int TURN = 512 << 10;
 
-    /** How much work one lane may do, in the unit of {@link Quota}, before the next lane runs. */
+    /**
+     * How much work one lane may do, in the unit of {@link WorkBudget}, before the next lane runs.
+     */
     public static final int SLICE = 64 << 10;
 
     private final Runnable requestTurn;
@@ -65,7 +67,7 @@ public final class Scheduler {
         while (done < TURN && hasWork()) {
             boolean takeFresh = busy.isEmpty() || done < TURN / 2 && !fresh.isEmpty();
             Lane lane = takeFresh ? fresh.remove() : busy.remove();
-            done += Quota.KEY + lane.run(SLICE);
+            done += WorkBudget.KEY + lane.run(SLICE);
             lane.scheduled = lane.canRun();
             if (lane.scheduled) {
                 busy.add(lane);

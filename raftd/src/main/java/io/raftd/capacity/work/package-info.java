@@ -3,10 +3,10 @@
  *
  * <p>Work that grows with the data, such as a large read or the events of many watches, is a
  * <i>job</i>. Each client queues its jobs in its own <i>lane</i>. The scheduler runs one lane at a
- * time for a <i>slice</i>, and gives it a <i>quota</i>: the amount of work that it may do in that
+ * time for a <i>slice</i>, and gives it a <i>budget</i>: the amount of work that it may do in that
  * slice. One <i>turn</i> (iteration) of the event loop runs a bounded number of slices, and then
  * sockets, timers and Raft come first again. A job that must wait, say for the disk, ends its slice
- * and continues when a <i>signal</i> fires.
+ * and continues when a <i>wakeup</i> fires.
  *
  * <p>For example, a client reads 100 MiB of keys. Its job does about 64 KiB of work per slice, and
  * gets about eight slices per turn. Another client now asks for one key. That client's lane was

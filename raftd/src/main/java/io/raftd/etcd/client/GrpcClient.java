@@ -111,7 +111,9 @@ public final class GrpcClient implements AutoCloseable {
             client.result(client.ready);
             if (engine != null) {
                 Certificates.checkNode(
-                        Certificates.presented(engine.getSession()).get(0), null, endpoint.host());
+                        Certificates.presented(engine.getSession()).getFirst(),
+                        null,
+                        endpoint.host());
             }
             return client;
         } catch (IOException | InterruptedException | RuntimeException e) {
@@ -155,7 +157,7 @@ public final class GrpcClient implements AutoCloseable {
      */
     public void setMetadata(String name, String value) {
         onLoop(() -> {
-            metadata.compute(name, (same, old) -> value.isEmpty() ? null : value);
+            metadata.compute(name, (_, _) -> value.isEmpty() ? null : value);
             unaryHeaders.clear();
         });
     }
@@ -210,7 +212,7 @@ public final class GrpcClient implements AutoCloseable {
         onLoop(() -> {
             fail("the client is closed");
             channel.close()
-                    .addListener(closed -> channel.eventLoop()
+                    .addListener(_ -> channel.eventLoop()
                             .parent()
                             .shutdownGracefully(0, 1, TimeUnit.SECONDS));
         });
@@ -224,7 +226,7 @@ public final class GrpcClient implements AutoCloseable {
             call.onEnd(unavailable());
             return;
         }
-        call.stream = link.open(nextStream, new OutputQueue(bytes -> {}), call);
+        call.stream = link.open(nextStream, new OutputQueue(_ -> {}), call);
         call.stream.sendHeaders(headers);
         nextStream += 2;
     }

@@ -1,7 +1,7 @@
 package io.raftd.etcd.rpc;
 
 import com.google.protobuf.Message;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Supplier;
@@ -24,7 +24,7 @@ public record LargeMessage(Message head, int field, Supplier<Elements> elements)
             Iterator<?> rest = elements.iterator();
             return new Elements() {
                 @Override
-                public @Nullable Object next(Quota quota) {
+                public @Nullable Object next(WorkBudget budget) {
                     return rest.next();
                 }
 
@@ -55,12 +55,12 @@ public record LargeMessage(Message head, int field, Supplier<Elements> elements)
     /** One pass over the elements of a large field. */
     public interface Elements {
         /**
-         * Takes one short step, and charges it to the quota. Returns null if the step has found no
+         * Takes one short step, and charges it to the budget. Returns null if the step has found no
          * element. An element is a {@link Message}, a {@code ByteString}, a {@link LargeMessage} or
          * {@link SharedElements}.
          */
         @Nullable
-        Object next(Quota quota);
+        Object next(WorkBudget budget);
 
         boolean isDone();
 

@@ -26,14 +26,14 @@ public interface RpcCall {
     boolean isOpen();
 
     /**
-     * Returns whether a stream has room for a response of about this size now. If the result is
-     * false, {@link RpcListener#onRoom} is called once when there is room. If the client keeps
-     * reading, there will eventually be room for a response of any size.
+     * Returns whether a stream has space for a response of about this size now. If the result is
+     * false, {@link RpcListener#onSpace} is called once when there is space. If the client keeps
+     * reading, there will eventually be space for a response of any size.
      */
-    boolean hasRoom(int bytes);
+    boolean hasSpace(int bytes);
 
     /**
-     * Queues a response, even if there is no room. If the node's limit for unread responses is
+     * Queues a response, even if there is no space. If the node's limit for unread responses is
      * exceeded, the transport cancels calls.
      */
     void send(Message response);
@@ -48,7 +48,7 @@ public interface RpcCall {
 
     /**
      * Sends a response piece by piece, as fast as the client reads. Until it is queued whole, the
-     * call has no room, nothing else may be sent, and {@link #close} cuts the response off.
+     * call has no space, nothing else may be sent, and {@link #close} cuts the response off.
      *
      * @param ended runs when the response is queued whole or the call has ended, perhaps at once
      */

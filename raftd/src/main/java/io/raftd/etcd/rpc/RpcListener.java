@@ -15,9 +15,10 @@ public interface RpcListener {
     void onRequest(Message request);
 
     /**
-     * Returns what {@link #onRequest} costs, in the unit of {@link io.raftd.capacity.work.Quota}. A
-     * stream can bring thousands of requests at once. If they have a cost, they are delivered in
-     * slices of the connection's lane. Otherwise they are delivered as they arrive.
+     * Returns what {@link #onRequest} costs, in the unit of
+     * {@link io.raftd.capacity.work.WorkBudget}. A stream can bring thousands of requests at once.
+     * If they have a cost, they are delivered in slices of the connection's lane. Otherwise they
+     * are delivered as they arrive.
      */
     default int requestWork() {
         return 0;
@@ -27,10 +28,10 @@ public interface RpcListener {
     default void onHalfClose() {}
 
     /**
-     * Reports that the call has room for another response, after {@link RpcCall#hasRoom} has
+     * Reports that the call has space for another response, after {@link RpcCall#hasSpace} has
      * returned false.
      */
-    default void onRoom() {}
+    default void onSpace() {}
 
     /** Reports to a stream that the users or roles have changed. */
     default void onRightsChanged() {}

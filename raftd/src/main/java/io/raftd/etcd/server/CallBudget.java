@@ -75,7 +75,7 @@ final class CallBudget {
          * Returns whether a stream that has {@code queued} bytes should produce a response. While
          * memory is short, a client that has read everything still gets one response at a time.
          */
-        boolean hasRoom(long queued, int bytes) {
+        boolean hasSpace(long queued, int bytes) {
             if (!isShortForResponses()) {
                 return queued < STREAM_BYTES;
             }

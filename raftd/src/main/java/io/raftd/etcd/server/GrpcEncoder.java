@@ -7,7 +7,7 @@ import com.google.protobuf.WireFormat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.rpc.LargeMessage;
 import io.raftd.etcd.rpc.RpcCode;
@@ -48,9 +48,9 @@ final class GrpcEncoder implements PieceEncoder {
     }
 
     @Override
-    public boolean encode(Quota quota) throws GrpcException {
+    public boolean encode(WorkBudget budget) throws GrpcException {
         if (!writing) {
-            if (!pass.advance(quota)) {
+            if (!pass.advance(budget)) {
                 return false;
             }
             long bytes = lengths.element().bytes;
@@ -64,7 +64,7 @@ final class GrpcEncoder implements PieceEncoder {
             writing = true;
             pass = new MessagePass(message, new Writing());
         }
-        boolean complete = pass.advance(quota);
+        boolean complete = pass.advance(budget);
         endPiece();
         return complete;
     }
@@ -157,7 +157,7 @@ final class GrpcEncoder implements PieceEncoder {
             open.element().bytes += element instanceof SharedElements shared
                     ? bytes(parent.field(), shared).length
                     : framed(parent.field(), size(element));
-            return Quota.KEY;
+            return WorkBudget.KEY;
         }
 
         @Override
@@ -186,7 +186,7 @@ final class GrpcEncoder implements PieceEncoder {
         public long element(LargeMessage parent, Object element) {
             if (!(element instanceof SharedElements shared)) {
                 writeElement(piece(), parent.field(), element);
-                return (long) Quota.KEY + size(element);
+                return (long) WorkBudget.KEY + size(element);
             }
             byte[] bytes = bytes(parent.field(), shared);
             if (bytes.length < COPIED_BYTES) {

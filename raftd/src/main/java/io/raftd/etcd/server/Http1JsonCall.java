@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.etcd.rpc.LargeMessage;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
@@ -106,8 +106,8 @@ final class Http1JsonCall extends JsonCall {
         }
 
         @Override
-        public boolean encode(Quota quota) {
-            boolean complete = pass.encode(quota);
+        public boolean encode(WorkBudget budget) {
+            boolean complete = pass.encode(budget);
             ByteBuf last = piece;
             piece = null;
             if (writing) {

@@ -22,7 +22,7 @@ final class Http2JsonCall extends JsonCall implements LinkStream.Receiver {
     private final LinkStream stream;
     private final Http2Headers headers;
 
-    /** Whether the memory limit had room for this call. If not, its stream must not stay open. */
+    /** Whether the memory limit had space for this call. If not, its stream must not stay open. */
     private boolean counted;
 
     Http2JsonCall(RpcConnection connection, Http2Link link, int id, Http2Headers headers) {

@@ -8,8 +8,8 @@ import io.netty.buffer.Unpooled;
 import io.raftd.capacity.clients.Pool;
 import io.raftd.capacity.clients.RequestFields;
 import io.raftd.capacity.work.Job;
-import io.raftd.capacity.work.Quota;
 import io.raftd.capacity.work.Scheduler;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.grpc.GrpcFormat;
 import io.raftd.etcd.http2.InputBuffer;
@@ -48,7 +48,7 @@ abstract class IncomingCall implements RpcCall {
     /** A client counts as stalled unless it regularly sends or reads at least this many bytes. */
     private static final int PROGRESS_BYTES = 64 << 10;
 
-    private static final int NO_ROOM_WANTED = -1;
+    private static final int NO_SPACE_WANTED = -1;
 
     final RpcConnection connection;
     final OutputQueue output = new OutputQueue(this::outputChanged);
@@ -72,7 +72,7 @@ abstract class IncomingCall implements RpcCall {
     private boolean released;
     private long progressAt;
     private long transferred;
-    private int roomWanted = NO_ROOM_WANTED;
+    private int spaceWanted = NO_SPACE_WANTED;
     private boolean open = true;
     private boolean paused;
 
@@ -141,10 +141,10 @@ abstract class IncomingCall implements RpcCall {
     /** Delivers the complete requests in the input, and keeps the rest. */
     final void receive(ByteBuf data, boolean last) {
         inputEnded |= last;
-        receive(data, new Quota(0));
+        receive(data, new WorkBudget(0));
     }
 
-    private void receive(ByteBuf data, Quota quota) {
+    private void receive(ByteBuf data, WorkBudget budget) {
         if (!open || !expectsInput) {
             return;
         }
@@ -153,7 +153,7 @@ abstract class IncomingCall implements RpcCall {
         free(input.capacity());
         ByteBuf in = input.with(data);
         try {
-            deliver(in, quota);
+            deliver(in, budget);
         } catch (GrpcException e) {
             abort(e.status());
         }
@@ -172,11 +172,11 @@ abstract class IncomingCall implements RpcCall {
         }
     }
 
-    private void deliver(ByteBuf in, Quota quota) throws GrpcException {
+    private void deliver(ByteBuf in, WorkBudget budget) throws GrpcException {
         while (open && expectsInput && !holdsInput()) {
             RpcListener receiver = requireNonNull(listener);
             int available = in.readableBytes();
-            if (available > 0 && receiver.requestWork() > 0 && quota.isUsedUp()) {
+            if (available > 0 && receiver.requestWork() > 0 && budget.isUsedUp()) {
                 awaitSlice();
                 return;
             }
@@ -196,7 +196,7 @@ abstract class IncomingCall implements RpcCall {
             if (expectsInput
                     || reserve(
                             available - in.readableBytes() + fields * RequestFields.FIELD_BYTES)) {
-                quota.spend(receiver.requestWork());
+                budget.spend(receiver.requestWork());
                 receiver.onRequest(request);
             }
         }
@@ -204,9 +204,9 @@ abstract class IncomingCall implements RpcCall {
 
     private void awaitSlice() {
         awaitsSlice = true;
-        submit(quota -> {
+        submit(budget -> {
             awaitsSlice = false;
-            receive(Unpooled.EMPTY_BUFFER, quota);
+            receive(Unpooled.EMPTY_BUFFER, budget);
             return false;
         });
     }
@@ -223,7 +223,7 @@ abstract class IncomingCall implements RpcCall {
                 && (paused
                         || awaitsSlice
                         || transfer != null
-                        || !connection.account.hasRoom(output.bytes() / 2, 0));
+                        || !connection.account.hasSpace(output.bytes() / 2, 0));
     }
 
     private boolean isBidirectional() {
@@ -280,7 +280,7 @@ abstract class IncomingCall implements RpcCall {
     }
 
     /**
-     * Delivers the requests that were held back, and tells the service if there is room for its
+     * Delivers the requests that were held back, and tells the service if there is space for its
      * next response. If either step is not possible yet, the call keeps waiting.
      */
     final void resume() {
@@ -288,9 +288,9 @@ abstract class IncomingCall implements RpcCall {
             transfer.resume();
         }
         receive(Unpooled.EMPTY_BUFFER, false);
-        if (roomWanted != NO_ROOM_WANTED && hasRoom(roomWanted)) {
-            roomWanted = NO_ROOM_WANTED;
-            requireNonNull(listener).onRoom();
+        if (spaceWanted != NO_SPACE_WANTED && hasSpace(spaceWanted)) {
+            spaceWanted = NO_SPACE_WANTED;
+            requireNonNull(listener).onSpace();
         }
     }
 
@@ -400,9 +400,9 @@ abstract class IncomingCall implements RpcCall {
     }
 
     @Override
-    public final boolean hasRoom(int bytes) {
-        if (open && (transfer != null || !connection.account.hasRoom(output.bytes(), bytes))) {
-            roomWanted = Math.max(0, bytes);
+    public final boolean hasSpace(int bytes) {
+        if (open && (transfer != null || !connection.account.hasSpace(output.bytes(), bytes))) {
+            spaceWanted = Math.max(0, bytes);
             connection.waiting.add(this);
             return false;
         }
@@ -421,7 +421,7 @@ abstract class IncomingCall implements RpcCall {
         if (maySend(head.getSerializedSize())) {
             try {
                 encoder(LargeMessage.of(head, field, List.of(elements)))
-                        .encode(new Quota(Long.MAX_VALUE));
+                        .encode(new WorkBudget(Long.MAX_VALUE));
             } catch (GrpcException e) {
                 abortFromService(e.status());
             }
@@ -483,7 +483,7 @@ abstract class IncomingCall implements RpcCall {
         }
     }
 
-    /** Encodes a large response whenever the call's output has room. */
+    /** Encodes a large response whenever the call's output has space. */
     private final class Transfer implements Job {
         private final PieceEncoder encoder;
         private final Runnable ended;
@@ -502,18 +502,18 @@ abstract class IncomingCall implements RpcCall {
         }
 
         private boolean mayContinue() {
-            boolean room = connection.account.hasRoom(output.bytes(), Scheduler.SLICE);
-            if (!room) {
+            boolean space = connection.account.hasSpace(output.bytes(), Scheduler.SLICE);
+            if (!space) {
                 connection.waiting.add(IncomingCall.this);
             }
-            return room;
+            return space;
         }
 
         @Override
-        public boolean run(Quota quota) {
+        public boolean run(WorkBudget budget) {
             submitted = transfer == this && mayContinue();
             try {
-                if (submitted && encoder.encode(quota)) {
+                if (submitted && encoder.encode(budget)) {
                     end();
                 }
             } catch (GrpcException e) {

@@ -7,7 +7,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.etcd.rpc.LargeMessage;
 import io.raftd.etcd.rpc.SharedElements;
 import java.io.IOException;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Encodes a large message as JSON, in one pass. The text equals that of {@link JsonCodec}. */
 final class JsonEncoder implements PieceEncoder, MessagePass.Visitor {
     /** The cost of an element and of a character, which is higher than with protobuf. */
-    private static final int ELEMENT_COST = 8 * Quota.KEY;
+    private static final int ELEMENT_COST = 8 * WorkBudget.KEY;
 
     private static final int CHARACTER_COST = 2;
 
@@ -48,8 +48,8 @@ final class JsonEncoder implements PieceEncoder, MessagePass.Visitor {
     }
 
     @Override
-    public boolean encode(Quota quota) {
-        boolean complete = pass.advance(quota);
+    public boolean encode(WorkBudget budget) {
+        boolean complete = pass.advance(budget);
         StringBuffer piece = text.append(complete ? suffix : "").getBuffer();
         if (piece.length() > 0) {
             begun = true;

@@ -17,7 +17,7 @@ final class JsonSplitter {
     private boolean inString;
     private boolean escaped;
 
-    /** Twice {@code maxRequestBytes} leaves room for the largest request in base64. */
+    /** Twice {@code maxRequestBytes} leaves space for the largest request in base64. */
     JsonSplitter(int maxRequestBytes) {
         maxBytes = 2 * maxRequestBytes;
     }

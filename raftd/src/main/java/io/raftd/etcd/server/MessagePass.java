@@ -1,7 +1,7 @@
 package io.raftd.etcd.server;
 
 import com.google.protobuf.Message;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.etcd.rpc.LargeMessage;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
@@ -30,20 +30,20 @@ final class MessagePass {
         begin(null, message);
     }
 
-    /** Continues until the quota is used up. Returns whether the pass is complete. */
-    boolean advance(Quota quota) {
-        while (!open.isEmpty() && !quota.isUsedUp()) {
+    /** Continues until the budget is used up. Returns whether the pass is complete. */
+    boolean advance(WorkBudget budget) {
+        while (!open.isEmpty() && !budget.isUsedUp()) {
             Open top = open.element();
             if (top.elements.isDone()) {
                 open.pop();
                 visitor.end(top.parent, top.elements.tail());
                 continue;
             }
-            Object element = top.elements.next(quota);
+            Object element = top.elements.next(budget);
             if (element instanceof LargeMessage nested) {
                 begin(top.message, nested);
             } else if (element != null) {
-                quota.spend(visitor.element(top.message, element));
+                budget.spend(visitor.element(top.message, element));
             }
         }
         return open.isEmpty();

@@ -123,9 +123,9 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
 
     /** Runs a job in this connection's lane. If the job throws, only this connection ends. */
     final void submit(Job job) {
-        lane.submit(quota -> {
+        lane.submit(budget -> {
             try {
-                return job.run(quota);
+                return job.run(budget);
             } catch (RuntimeException e) {
                 fail(e);
                 return false;

@@ -8,8 +8,8 @@ import io.netty.util.concurrent.Ticker;
 import io.raftd.capacity.clients.Pools;
 import io.raftd.capacity.work.Job;
 import io.raftd.capacity.work.Lane;
-import io.raftd.capacity.work.Quota;
 import io.raftd.capacity.work.RunningClock;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcMethod;
@@ -100,10 +100,10 @@ final class RpcServer {
         Iterator<RpcConnection> rest = List.copyOf(connections).iterator();
         unswept = rest;
         long running = clock.at(now);
-        return quota -> {
-            while (rest.hasNext() && !quota.isUsedUp()) {
+        return budget -> {
+            while (rest.hasNext() && !budget.isUsedUp()) {
                 RpcConnection connection = rest.next();
-                quota.spend(Quota.KEY * (1L + connection.calls.size()));
+                budget.spend(WorkBudget.KEY * (1L + connection.calls.size()));
                 connection.sweep(now, running);
             }
             return rest.hasNext();

@@ -141,7 +141,7 @@ final class AccountEdit {
         if (enabled && change.role().equals(ROOT)) {
             return Cause.ROOT_IS_NEEDED;
         }
-        users.replaceAll((name, user) -> user.without(change.role()));
+        users.replaceAll((_, user) -> user.without(change.role()));
         return roles.remove(change.role()) == null ? Cause.ROLE_NOT_FOUND : null;
     }
 

@@ -1,6 +1,6 @@
 package io.raftd.kv.apply;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.keys.KeyRange;
 import io.raftd.keys.LockKeys;
 import io.raftd.kv.command.CommandResult;
@@ -31,10 +31,10 @@ record LeaseCommands(KeySpace keys) {
         return new Written(keys.revision(), false, id);
     }
 
-    CommandResult renew(Renew renew, Quota quota) {
+    CommandResult renew(Renew renew, WorkBudget budget) {
         List<LeaseInfo> renewed = new ArrayList<>();
         for (long id : renew.ids()) {
-            quota.spend(Quota.KEY);
+            budget.spend(WorkBudget.KEY);
             Granted lease = keys.leases().get(id);
             if (lease != null) {
                 keys.leases().renew(lease);
@@ -44,18 +44,18 @@ record LeaseCommands(KeySpace keys) {
         return new CommandResult.Renewed(keys.revision(), renewed);
     }
 
-    Task<CommandResult> revoke(Revoke revoke) {
+    ResumableTask<CommandResult> revoke(Revoke revoke) {
         return keys.leases().get(revoke.id()) == null
-                ? quota -> new Declined(Cause.LEASE_NOT_FOUND, keys.revision())
+                ? _ -> new Declined(Cause.LEASE_NOT_FOUND, keys.revision())
                 : new Revoking(keys, revoke);
     }
 
-    Task<CommandResult> expire() {
+    ResumableTask<CommandResult> expire() {
         return new Expiring(keys);
     }
 
     /** Checks that the client may delete every key of the lease, and then removes the lease. */
-    private static final class Revoking implements Task<CommandResult> {
+    private static final class Revoking implements ResumableTask<CommandResult> {
         private final KeySpace keys;
         private final Revoke revoke;
         private final KeyRange allowed;
@@ -72,12 +72,12 @@ record LeaseCommands(KeySpace keys) {
         }
 
         @Override
-        public @Nullable CommandResult run(Quota quota) {
+        public @Nullable CommandResult run(WorkBudget budget) {
             for (; unchecked != null; unchecked = keys.leases().keyAfter(revoke.id(), unchecked)) {
-                if (quota.isUsedUp()) {
+                if (budget.isUsedUp()) {
                     return null;
                 }
-                quota.spend(Quota.KEY + unchecked.length);
+                budget.spend(WorkBudget.KEY + unchecked.length);
                 if (!allowed.contains(unchecked)
                         && !LockKeys.belongsTo(unchecked, revoke.prefix())) {
                     return new Declined(Cause.OUTSIDE_PREFIX, keys.revision());
@@ -87,12 +87,14 @@ record LeaseCommands(KeySpace keys) {
                 removing = true;
                 hideIfLarge(keys, revoke.id());
             }
-            return remove(keys, revoke.id(), quota) ? new Written(keys.revision(), false, 0) : null;
+            return remove(keys, revoke.id(), budget)
+                    ? new Written(keys.revision(), false, 0)
+                    : null;
         }
     }
 
     /** Removes the overdue leases, each in a revision of its own. */
-    private static final class Expiring implements Task<CommandResult> {
+    private static final class Expiring implements ResumableTask<CommandResult> {
         private final KeySpace keys;
         private int started;
         private @Nullable Granted removing;
@@ -102,8 +104,8 @@ record LeaseCommands(KeySpace keys) {
         }
 
         @Override
-        public @Nullable CommandResult run(Quota quota) {
-            while (removing == null || remove(keys, removing.id(), quota)) {
+        public @Nullable CommandResult run(WorkBudget budget) {
+            while (removing == null || remove(keys, removing.id(), budget)) {
                 removing = started < Expire.MAX_LEASES ? keys.leases().overdue() : null;
                 if (removing == null) {
                     return new Written(keys.revision(), false, 0);
@@ -123,15 +125,15 @@ record LeaseCommands(KeySpace keys) {
     }
 
     /** Deletes a lease and its keys in one revision. Returns false if it must be called again. */
-    private static boolean remove(KeySpace keys, long lease, Quota quota) {
-        while (!keys.mustPause(quota)) {
+    private static boolean remove(KeySpace keys, long lease, WorkBudget budget) {
+        while (!keys.mustPause(budget)) {
             byte[] key = keys.leases().keyAfter(lease, NO_KEY);
             if (key == null) {
-                quota.spend(Quota.KEY);
+                budget.spend(WorkBudget.KEY);
                 keys.leases().remove(lease);
-                return keys.endRevision(quota);
+                return keys.endRevision(budget);
             }
-            quota.spend(Quota.KEY + key.length);
+            budget.spend(WorkBudget.KEY + key.length);
             if (!keys.delete(key)) {
                 throw new IllegalStateException(
                         "lease " + Long.toHexString(lease) + " lists a key that does not exist");

@@ -3,7 +3,7 @@ package io.raftd.kv.apply;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.accounts.Accounts;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.CommandResult.NotRestored;
 import io.raftd.kv.command.CommandResult.Written;
@@ -83,12 +83,12 @@ public final class Restores {
     }
 
     /** Returns a task whose changes do not keep another import from replacing the last one. */
-    Task<CommandResult> notByClient(Task<CommandResult> task) {
+    ResumableTask<CommandResult> notByClient(ResumableTask<CommandResult> task) {
         if (importedAt != keys.revision()) {
             return task;
         }
-        return quota -> {
-            CommandResult result = task.run(quota);
+        return budget -> {
+            CommandResult result = task.run(budget);
             importedAt = keys.revision();
             return result;
         };
@@ -108,8 +108,8 @@ public final class Restores {
         }
     }
 
-    Task<CommandResult> begin(Begin begin) {
-        return quota -> {
+    ResumableTask<CommandResult> begin(Begin begin) {
+        return _ -> {
             if (begin.bytes() > RestoreStep.MAX_BYTES) {
                 return NotRestored.TOO_LARGE;
             }
@@ -125,8 +125,8 @@ public final class Restores {
         };
     }
 
-    Task<CommandResult> batch(Batch batch) {
-        return quota -> {
+    ResumableTask<CommandResult> batch(Batch batch) {
+        return budget -> {
             StagedRestore staged = staged(batch.id());
             if (staged == null) {
                 return NotRestored.NO_STAGING;
@@ -139,27 +139,27 @@ public final class Restores {
                 return rejection;
             }
             staged.add(batch, keys.nowMs());
-            quota.spend(
-                    (long) Quota.KEY * (batch.pairs().size() + batch.leases().size()));
+            budget.spend((long) WorkBudget.KEY
+                    * (batch.pairs().size() + batch.leases().size()));
             return done(false);
         };
     }
 
-    Task<CommandResult> commit(Commit commit) {
+    ResumableTask<CommandResult> commit(Commit commit) {
         Restored previous = last;
         if (previous != null && previous.id.equals(commit.id())) {
             boolean imported = previous.before == 0 && importedAt > 0;
-            return quota -> new Written(imported ? importedAt : previous.before + 1, true, 0);
+            return _ -> new Written(imported ? importedAt : previous.before + 1, true, 0);
         }
         StagedRestore staged = staged(commit.id());
         if (staged == null) {
-            return quota -> NotRestored.NO_STAGING;
+            return _ -> NotRestored.NO_STAGING;
         }
         if (!staged.isComplete() || commit.accounts() != null && !staged.begin().isImport()) {
-            return quota -> NotRestored.INCOMPLETE;
+            return _ -> NotRestored.INCOMPLETE;
         }
         return staged.begin().isImport()
-                ? quota -> adopt(staged, commit.accounts())
+                ? _ -> adopt(staged, commit.accounts())
                 : new Committing(staged);
     }
 
@@ -186,7 +186,7 @@ public final class Restores {
     }
 
     /** Adds the keys that have a lease to the staged keys, and then swaps the two tables. */
-    private final class Committing implements Task<CommandResult> {
+    private final class Committing implements ResumableTask<CommandResult> {
         private final StagedRestore staged;
         private LeaseTable.@Nullable Link link = keys.leases().linkAfter(0, new byte[0]);
 
@@ -195,12 +195,12 @@ public final class Restores {
         }
 
         @Override
-        public @Nullable CommandResult run(Quota quota) {
+        public @Nullable CommandResult run(WorkBudget budget) {
             while (link != null) {
-                if (quota.isUsedUp()) {
+                if (budget.isUsedUp()) {
                     return null;
                 }
-                quota.spend(Quota.KEY + keep(link.key()));
+                budget.spend(WorkBudget.KEY + keep(link.key()));
                 link = keys.leases().linkAfter(link.lease(), link.key());
             }
             last = new Restored(staged.begin().id(), keys.revision());
@@ -228,8 +228,8 @@ public final class Restores {
         }
     }
 
-    Task<CommandResult> abort(Abort abort) {
-        return quota -> {
+    ResumableTask<CommandResult> abort(Abort abort) {
+        return _ -> {
             boolean existed = staged(abort.id()) != null;
             if (existed) {
                 abandon();

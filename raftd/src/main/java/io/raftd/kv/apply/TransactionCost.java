@@ -1,6 +1,6 @@
 package io.raftd.kv.apply;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Comparison;
 import io.raftd.kv.command.QueryResult;
@@ -13,7 +13,7 @@ import java.util.List;
 
 /**
  * Estimates how many keys a transaction visits, without running it. Of two branches, the more
- * expensive one counts. Work on a long value counts as several keys, as in a {@link Quota}.
+ * expensive one counts. Work on a long value counts as several keys, as in a {@link WorkBudget}.
  */
 final class TransactionCost {
     /** The keys that any transaction may visit, which takes about a second. */
@@ -72,7 +72,7 @@ final class TransactionCost {
     /** Returns {@code before} plus the cost of an operation. */
     private long add(long before, TransactionOp op) {
         return switch (op) {
-            case TransactionOp.Put put -> before + 1 + keptBytes(put) / Quota.KEY;
+            case TransactionOp.Put put -> before + 1 + keptBytes(put) / WorkBudget.KEY;
             case TransactionOp.Delete delete -> before + 1 + count(delete.keys());
             case TransactionOp.Range range -> before + 1 + of(range);
             case Transaction transaction -> {
@@ -94,7 +94,7 @@ final class TransactionCost {
     }
 
     private long of(Comparison comparison) {
-        return 1 + count(comparison.keys()) * (1 + comparison.value().length / Quota.KEY);
+        return 1 + count(comparison.keys()) * (1 + comparison.value().length / WorkBudget.KEY);
     }
 
     /** A put that keeps the value hashes it again. */

@@ -2,7 +2,7 @@ package io.raftd.kv.apply;
 
 import static java.util.Objects.requireNonNull;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.CommandResult.Executed;
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Both passes keep what is left to do on a stack of short steps, and can pause between any two.
  */
-public final class TransactionRun implements Task<CommandResult> {
+public final class TransactionRun implements ResumableTask<CommandResult> {
     /** All later writes wait while a transaction reads the history's files, so there is a limit. */
     private static final int MAX_FILE_READS = 64;
 
@@ -63,7 +63,7 @@ public final class TransactionRun implements Task<CommandResult> {
     private long resultBytes;
     private long deleted;
 
-    private Quota quota = new Quota(0);
+    private WorkBudget budget = new WorkBudget(0);
 
     private int fileReads;
 
@@ -92,13 +92,13 @@ public final class TransactionRun implements Task<CommandResult> {
     }
 
     @Override
-    public @Nullable CommandResult run(Quota slice) {
-        quota = slice;
+    public @Nullable CommandResult run(WorkBudget slice) {
+        budget = slice;
         while (!steps.isEmpty()) {
-            if (keys.mustPause(quota)) {
+            if (keys.mustPause(budget)) {
                 return null;
             }
-            quota.spend(Quota.KEY + steps.pop().take());
+            budget.spend(WorkBudget.KEY + steps.pop().take());
         }
         return result;
     }
@@ -213,7 +213,7 @@ public final class TransactionRun implements Task<CommandResult> {
     /** Writes a key, and returns the size of its value. */
     private long put(Put put, List<OpResult> results) {
         Item old = put.previous() || keepsSomething(put) ? keys.get(put.key()) : null;
-        quota.spendCopying(old == null ? 0 : old.bytes());
+        budget.spendCopying(old == null ? 0 : old.bytes());
         long lease = switch (put.expiry()) {
             case NEVER -> 0;
             case LEASE -> put.operand();
@@ -228,7 +228,7 @@ public final class TransactionRun implements Task<CommandResult> {
         keys.put(put.key(), value, lease);
         Collected replaced = new Collected(put.previous() ? Detail.FULL : Detail.NONE, 0);
         if (old != null) {
-            replaced.offer(valueBytes -> old);
+            replaced.offer(_ -> old);
         }
         results.add(replaced.result(keys.table().size() == before ? 1 : 0));
         return value.length;
@@ -283,7 +283,7 @@ public final class TransactionRun implements Task<CommandResult> {
 
     private void count(KeysAt source, KeyCount total) {
         then(() -> {
-            if (canRead(source) && total.advance(quota)) {
+            if (canRead(source) && total.advance(budget)) {
                 count(source, total);
             }
         });
@@ -293,7 +293,7 @@ public final class TransactionRun implements Task<CommandResult> {
         then(() -> {
             boolean atKey = canRead(source) && (!cursor.isResolved() || cursor.advance());
             if (atKey
-                    && (!cursor.resolve(quota) || !cursor.exists() || found.offer(cursor::item))) {
+                    && (!cursor.resolve(budget) || !cursor.exists() || found.offer(cursor::item))) {
                 collect(source, cursor, found);
             }
         });
@@ -321,7 +321,7 @@ public final class TransactionRun implements Task<CommandResult> {
             more = kept.size() >= limit || resultBytes >= TransactionResult.MAX_BYTES;
             if (!more) {
                 Item shown = item.apply(detail == Detail.KEYS ? 0 : Integer.MAX_VALUE);
-                quota.spendCopying(shown.bytes());
+                budget.spendCopying(shown.bytes());
                 kept.add(shown);
                 resultBytes += shown.bytes();
             }

@@ -179,7 +179,7 @@ final class CommandEncoder {
                 .number(stamp.firstIncomplete())
                 .number(stamp.clusterTimeMs());
         if (named) {
-            code(caller.length).room(caller.length).put(caller);
+            code(caller.length).space(caller.length).put(caller);
         }
         return checked ? number(checkedAt) : this;
     }
@@ -193,7 +193,7 @@ final class CommandEncoder {
     }
 
     private CommandEncoder key(byte[] key) {
-        room(Short.BYTES + key.length).putShort((short) key.length).put(key);
+        space(Short.BYTES + key.length).putShort((short) key.length).put(key);
         return this;
     }
 
@@ -227,7 +227,7 @@ final class CommandEncoder {
     }
 
     private <T> CommandEncoder list(List<T> list, Consumer<T> element) {
-        room(Integer.BYTES).putInt(list.size());
+        space(Integer.BYTES).putInt(list.size());
         list.forEach(element);
         return this;
     }
@@ -237,12 +237,12 @@ final class CommandEncoder {
     }
 
     private CommandEncoder bytes(byte[] bytes) {
-        room(Integer.BYTES + bytes.length).putInt(bytes.length).put(bytes);
+        space(Integer.BYTES + bytes.length).putInt(bytes.length).put(bytes);
         return this;
     }
 
     private CommandEncoder number(long number) {
-        room(Long.BYTES).putLong(number);
+        space(Long.BYTES).putLong(number);
         return this;
     }
 
@@ -256,11 +256,11 @@ final class CommandEncoder {
     }
 
     private CommandEncoder code(int code) {
-        room(1).put((byte) code);
+        space(1).put((byte) code);
         return this;
     }
 
-    private ByteBuffer room(int bytes) {
+    private ByteBuffer space(int bytes) {
         if (out.remaining() < bytes) {
             out = ByteBuffer.allocate(2 * out.capacity() + bytes).put(out.flip());
         }

@@ -32,8 +32,8 @@ public record Proposal(SessionStamp stamp, Command command, byte[] caller, long 
     }
 
     /**
-     * Returns whether a right was taken away after the command was allowed. The leader's own upkeep
-     * needs no rights.
+     * Returns whether a right was taken away after the command was allowed. The leader's own
+     * maintenance needs no rights.
      */
     public boolean isOutdated(Accounts accounts) {
         return checkedAt < accounts.restrictedAt()

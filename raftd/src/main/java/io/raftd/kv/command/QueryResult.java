@@ -41,7 +41,7 @@ public sealed interface QueryResult extends StateMachine.Answer {
      * @param oldest the oldest revision in the store's history of changes
      * @param expiredLeases the number of leases that have expired since the store was loaded
      * @param historySinceMs a cluster time that the history reaches back to
-     * @param historyShortUntilMs until which cluster time lack of room keeps the history too short
+     * @param historyShortUntilMs until which cluster time lack of space keeps the history too short
      * @param compacted the revision of the last compaction by a client since the store was loaded
      */
     record Totals(

@@ -36,7 +36,7 @@ public sealed interface RestoreStep extends Command {
 
     int IMPORT_LEVEL = 4;
 
-    /** The highest revision that a client may set. It leaves room for all later writes. */
+    /** The highest revision that a client may set. It leaves space for all later writes. */
     long MAX_REVISION = 1L << 62;
 
     /** The most leases in one batch. */
@@ -93,7 +93,7 @@ public sealed interface RestoreStep extends Command {
         }
 
         public boolean isImport() {
-            return !leases.isEmpty() || pairs.get(0).origin() != null;
+            return !leases.isEmpty() || pairs.getFirst().origin() != null;
         }
 
         public Batch {

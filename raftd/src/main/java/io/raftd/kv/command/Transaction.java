@@ -60,8 +60,9 @@ public record Transaction(
      * there is no conflict.
      */
     public byte @Nullable [] duplicateKey() {
-        boolean trivial =
-                otherwise.isEmpty() && then.size() == 1 && !(then.get(0) instanceof Transaction);
+        boolean trivial = otherwise.isEmpty()
+                && then.size() == 1
+                && !(then.getFirst() instanceof Transaction);
         return trivial ? null : Writes.of(this).duplicate;
     }
 

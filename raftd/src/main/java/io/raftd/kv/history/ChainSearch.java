@@ -1,6 +1,6 @@
 package io.raftd.kv.history;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.kv.tree.Cell;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -134,22 +134,22 @@ final class ChainSearch {
      * <p>It also loads the answers for the keys that were added after {@code needed}, up to
      * {@link #maxValueBytes}, and releases all other answers.
      */
-    void run(Wanted needed, ChangeSource sequential, ChangeSource scattered, Quota quota)
+    void run(Wanted needed, ChangeSource sequential, ChangeSource scattered, WorkBudget budget)
             throws UnreadableChange {
         while (!chains.isEmpty()) {
             Wanted key = chains.remove();
             if (!key.found) {
-                stepBack(key, scattered, quota);
+                stepBack(key, scattered, budget);
             }
             if (!key.found) {
                 chains.add(key);
             }
             if (++key.steps > SHORT_CHAIN) {
                 for (int i = 0; i < FORWARD_STEPS && !key.found && forward < key.first; i++) {
-                    stepForward(sequential, quota);
+                    stepForward(sequential, budget);
                 }
             }
-            if (quota.isUsedUp() && !chains.isEmpty()) {
+            if (budget.isUsedUp() && !chains.isEmpty()) {
                 return;
             }
         }
@@ -161,8 +161,9 @@ final class ChainSearch {
         }
     }
 
-    private void stepBack(Wanted key, ChangeSource source, Quota quota) throws UnreadableChange {
-        RecordedChange change = read(source, key.next, quota);
+    private void stepBack(Wanted key, ChangeSource source, WorkBudget budget)
+            throws UnreadableChange {
+        RecordedChange change = read(source, key.next, budget);
         if (!Arrays.equals(change.key(), key.key)) {
             throw new UnreadableChange(key.next, "the change belongs to another key");
         }
@@ -176,8 +177,8 @@ final class ChainSearch {
         key.found = before == null ? key.next < start : base + before.modRevision() <= revision;
     }
 
-    private void stepForward(ChangeSource source, Quota quota) throws UnreadableChange {
-        RecordedChange change = read(source, forward, quota);
+    private void stepForward(ChangeSource source, WorkBudget budget) throws UnreadableChange {
+        RecordedChange change = read(source, forward, budget);
         forward = change.end();
         Wanted key = change.revision() > revision ? get(change.key()) : null;
         if (key != null && !key.found) {
@@ -186,13 +187,13 @@ final class ChainSearch {
         }
     }
 
-    private RecordedChange read(ChangeSource source, long position, Quota quota)
+    private RecordedChange read(ChangeSource source, long position, WorkBudget budget)
             throws UnreadableChange {
         if (position < start) {
             throw new UnreadableChange(start, "a key's chain of changes is broken");
         }
         RecordedChange change = source.at(position);
-        quota.spend(Quota.KEY / 4 + change.length() / 64);
+        budget.spend(WorkBudget.KEY / 4 + change.length() / 64);
         return change;
     }
 }

@@ -2,7 +2,7 @@ package io.raftd.kv.history;
 
 import static java.util.Objects.requireNonNull;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Item;
@@ -54,13 +54,13 @@ public final class ChangeCursor {
     }
 
     /** Moves to the next change. Returns false at the end, or if it {@link #isInterrupted}. */
-    public boolean advance(Quota quota) {
+    public boolean advance(WorkBudget budget) {
         while (next == changes.size()) {
             if (nextChunk == log.chunks().size()
                     || log.chunks().get(nextChunk).firstRevision > through) {
                 return false;
             }
-            List<RecordedChange> loaded = log.changes(nextChunk, withPrevious, quota);
+            List<RecordedChange> loaded = log.changes(nextChunk, withPrevious, budget);
             interrupted = loaded == null;
             if (loaded == null) {
                 return false;

@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
 enum ChangeFormat {
     /**
      * The format in which each number has the fixed size that the class comment shows. A cluster
-     * writes only this format while its feature level is below {@value History#BORROWING_LEVEL}.
+     * writes only this format while its feature level is below
+     * {@value History#BACK_REFERENCE_LEVEL}.
      */
     FIXED(0),
 
@@ -49,19 +50,19 @@ enum ChangeFormat {
 
     /**
      * Like {@link #COMPACT}, but without the bytes of the value that the key had before the change.
-     * A reader <i>borrows</i> those bytes from the key's previous change, which wrote that value.
+     * A reader follows the back-reference to the key's previous change, which wrote that value.
      */
-    BORROWING(2);
+    BACK_REFERENCE(2);
 
     /**
-     * The greatest distance in bytes between a change in the format {@link #BORROWING} and the
+     * The greatest distance in bytes between a change in the format {@link #BACK_REFERENCE} and the
      * earlier change that has its old value.
      */
-    static final long MAX_BORROWING_DISTANCE = DiskPlan.MAX_LENDER_BYTES;
+    static final long MAX_REFERENCE_DISTANCE = DiskPlan.MAX_REFERENCED_BYTES;
 
     static final int MAX_BYTES = 256 + 2 * CommandCodec.MAX_ITEM_BYTES;
 
-    private static final ChangeFormat[] BY_CODE = {FIXED, COMPACT, BORROWING};
+    private static final ChangeFormat[] BY_CODE = {FIXED, COMPACT, BACK_REFERENCE};
     private static final int LENGTH_BITS = 28;
     private static final int TRAILER_BYTES = 8;
     private static final int MIN_BYTES = 21;
@@ -95,7 +96,7 @@ enum ChangeFormat {
                 + size(change.linkedAfter(), Long.BYTES)
                 + size(change.key().length, Short.BYTES)
                 + change.key().length
-                + length(change.before(), this != BORROWING)
+                + length(change.before(), this != BACK_REFERENCE)
                 + length(change.after(), true)
                 + TRAILER_BYTES;
     }
@@ -131,7 +132,7 @@ enum ChangeFormat {
         put(out, change.linkedAfter(), Long.BYTES);
         put(out, change.key().length, Short.BYTES);
         out.put(change.key());
-        encode(change.before(), this != BORROWING, out);
+        encode(change.before(), this != BACK_REFERENCE, out);
         encode(change.after(), true, out);
         out.putInt(checksum(out, start, change.length())).putInt(frame);
     }
@@ -178,7 +179,7 @@ enum ChangeFormat {
         byte[] key = new byte[(int) get(in, Short.BYTES)];
         in.get(key);
         int oldBytes = valueLength(in);
-        int absentBytes = this == BORROWING ? oldBytes : 0;
+        int absentBytes = this == BACK_REFERENCE ? oldBytes : 0;
         Cell before = cell(in, oldBytes - absentBytes);
         Cell after = cell(in, valueLength(in));
         return new RecordedChange(

@@ -2,7 +2,7 @@ package io.raftd.kv.history;
 
 import static java.util.Objects.requireNonNull;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.tree.KeyTree;
 import java.io.IOException;
@@ -47,14 +47,14 @@ final class ChangeLog {
     private long intactFrom;
 
     ChangeLog(HistorySpace space) {
-        this(space, new LenderCheck.Result(List.of(), 0, -1), 0);
+        this(space, new BackReferenceCheck.Result(List.of(), 0, -1), 0);
     }
 
     /**
      * Creates a log that begins with the chunks in {@code written}, which were recovered from the
      * files. The next change is added at position {@code end}.
      */
-    ChangeLog(HistorySpace space, LenderCheck.Result written, long end) {
+    ChangeLog(HistorySpace space, BackReferenceCheck.Result written, long end) {
         this.space = space;
         this.end = end;
         chunks = new ArrayList<>(written.chunks());
@@ -70,7 +70,7 @@ final class ChangeLog {
     }
 
     long start() {
-        return chunks.isEmpty() ? end : chunks.get(0).start;
+        return chunks.isEmpty() ? end : chunks.getFirst().start;
     }
 
     long end() {
@@ -93,9 +93,9 @@ final class ChangeLog {
     }
 
     /** Returns whether the next change may refer to the change at a position. */
-    boolean lends(long position) {
+    boolean isReferable(long position) {
         return position >= Math.max(intactFrom, start())
-                && end - position <= space.borrowingDistance(writer.allowance())
+                && end - position <= space.referenceDistance(writer.allowance())
                 && !writer.isFailing();
     }
 
@@ -113,7 +113,7 @@ final class ChangeLog {
     int firstNeededBy(int first) {
         long needed = end;
         for (Chunk chunk : chunks.subList(first, chunks.size())) {
-            if (chunk.start - needed >= ChangeFormat.MAX_BORROWING_DISTANCE) {
+            if (chunk.start - needed >= ChangeFormat.MAX_REFERENCE_DISTANCE) {
                 break;
             }
             needed = Math.min(needed, chunk.needs());
@@ -220,9 +220,9 @@ final class ChangeLog {
      * @param withOldValues the keys whose changes must include their old values, or null for none
      */
     @Nullable
-    List<RecordedChange> changes(int chunk, @Nullable KeyRange withOldValues, Quota quota) {
+    List<RecordedChange> changes(int chunk, @Nullable KeyRange withOldValues, WorkBudget budget) {
         List<RecordedChange> changes = chunks.get(chunk).changes;
-        return changes == null ? cache.get(chunks, chunk, withOldValues, quota) : changes;
+        return changes == null ? cache.get(chunks, chunk, withOldValues, budget) : changes;
     }
 
     /**
@@ -305,7 +305,7 @@ final class ChangeLog {
         int dropped = Math.min(count, chunks.size() - (open == null ? 0 : 1));
         long deletions = forget(dropped);
         if (dropped > 0) {
-            dropLenders();
+            dropReferenced();
         }
         return deletions;
     }
@@ -322,7 +322,7 @@ final class ChangeLog {
     }
 
     /** Has all bytes before the first chunk deleted, even if later chunks refer to them. */
-    private void dropLenders() {
+    private void dropReferenced() {
         loseBefore(start());
         writer.deleteBefore(start());
         evict();
@@ -355,9 +355,9 @@ final class ChangeLog {
             missingThrough = Math.max(missingThrough, damaged.lastRevision);
             loseBefore(damaged.end);
         } else if (!chunks.isEmpty()
-                && failure instanceof UnreadableChange lender
-                && lender.borrower() > missingThrough) {
-            dropLenders();
+                && failure instanceof UnreadableChange referenced
+                && referenced.referrer() > missingThrough) {
+            dropReferenced();
         }
         if (missingThrough > before) {
             space.warnings().accept(History.shortened(failure, missingThrough + 1));

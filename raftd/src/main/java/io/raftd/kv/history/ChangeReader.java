@@ -39,7 +39,7 @@ final class ChangeReader implements ChangeSource {
 
     @Override
     public RecordedChange at(long position) throws UnreadableChange {
-        int later = Search.first(inHeap, chunk -> chunk.get(0).position() > position);
+        int later = Search.first(inHeap, chunk -> chunk.getFirst().position() > position);
         return later > 0
                 ? find(inHeap.get(later - 1), position)
                 : decode(position, frame(position, false), false);

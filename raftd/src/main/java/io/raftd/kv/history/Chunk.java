@@ -29,9 +29,9 @@ final class Chunk {
 
     /**
      * The distance in bytes from {@link #start} back to the oldest change from which this chunk
-     * borrows an old value. It is 0 if the chunk borrows from no earlier chunk.
+     * takes an old value. It is 0 if the chunk refers to no earlier chunk.
      */
-    private int reach;
+    private int referenceDistance;
 
     /** The changes, or null if only the files have them. */
     @Nullable
@@ -75,12 +75,12 @@ final class Chunk {
         }
         deletions += change.after() == null ? 1 : 0;
         heapBytes += change.heapBytes();
-        reach = (int) (start - needs);
+        referenceDistance = (int) (start - needs);
     }
 
     /** Returns the lowest position that reading this chunk needs, including back-references. */
     long needs() {
-        return start - reach;
+        return start - referenceDistance;
     }
 
     /**
@@ -97,7 +97,7 @@ final class Chunk {
      */
     static int lastLostBefore(List<Chunk> chunks, long position) {
         int last = Search.first(
-                chunks, chunk -> chunk.start - position >= ChangeFormat.MAX_BORROWING_DISTANCE);
+                chunks, chunk -> chunk.start - position >= ChangeFormat.MAX_REFERENCE_DISTANCE);
         do {
             last--;
         } while (last >= 0 && !chunks.get(last).isLostBefore(position));
@@ -112,7 +112,7 @@ final class Chunk {
         return heapBytes >= (betweenRevisions ? chunkBytes : 2 * chunkBytes);
     }
 
-    void describeTo(DataOutput out, boolean withReach) throws IOException {
+    void describeTo(DataOutput out, boolean withDistance) throws IOException {
         out.writeLong(start);
         out.writeLong(end);
         out.writeLong(firstRevision);
@@ -122,12 +122,12 @@ final class Chunk {
         out.writeLong(lastTimeMs);
         out.writeInt(deletions);
         out.writeInt(heapBytes);
-        if (withReach) {
-            out.writeInt(reach);
+        if (withDistance) {
+            out.writeInt(referenceDistance);
         }
     }
 
-    static Chunk describedBy(DataInput in, boolean withReach) throws IOException {
+    static Chunk describedBy(DataInput in, boolean withDistance) throws IOException {
         Chunk chunk = new Chunk();
         chunk.start = in.readLong();
         chunk.end = in.readLong();
@@ -138,7 +138,7 @@ final class Chunk {
         chunk.lastTimeMs = in.readLong();
         chunk.deletions = in.readInt();
         chunk.heapBytes = in.readInt();
-        chunk.reach = withReach ? in.readInt() : 0;
+        chunk.referenceDistance = withDistance ? in.readInt() : 0;
         return chunk;
     }
 

@@ -1,7 +1,7 @@
 package io.raftd.kv.history;
 
-import io.raftd.capacity.work.Quota;
-import io.raftd.capacity.work.Signal;
+import io.raftd.capacity.work.Wakeup;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.keys.KeyRange;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -19,7 +19,7 @@ final class ChunkCache {
     private final ReadQueue reads;
     private final long maxBytes;
     private final Map<Chunk, List<RecordedChange>> cached = new LinkedHashMap<>(16, 0.75f, true);
-    private final Map<Load, Signal> loading = new HashMap<>();
+    private final Map<Load, Wakeup> loading = new HashMap<>();
     private long bytes;
 
     /**
@@ -38,7 +38,8 @@ final class ChunkCache {
      * for none. Returns null if the caller must wait for a read. A failed read caches nothing.
      */
     @Nullable
-    List<RecordedChange> get(List<Chunk> chunks, int i, @Nullable KeyRange keys, Quota quota) {
+    List<RecordedChange> get(
+            List<Chunk> chunks, int i, @Nullable KeyRange keys, WorkBudget budget) {
         Chunk wanted = chunks.get(i);
         List<RecordedChange> changes = cached(wanted, keys);
         if (changes != null) {
@@ -48,9 +49,9 @@ final class ChunkCache {
         if (!loading.containsKey(load)) {
             start(load.keys == null ? withReadAhead(chunks, i) : List.of(load), keys);
         }
-        Signal loaded = loading.get(load);
+        Wakeup loaded = loading.get(load);
         if (loaded != null) {
-            quota.await(loaded);
+            budget.await(loaded);
         }
         return cached(wanted, keys);
     }
@@ -90,7 +91,7 @@ final class ChunkCache {
     }
 
     private void start(List<Load> loads, @Nullable KeyRange keys) {
-        Signal loaded = new Signal();
+        Wakeup loaded = new Wakeup();
         loads.forEach(load -> loading.put(load, loaded));
         reads.submit(
                 false,

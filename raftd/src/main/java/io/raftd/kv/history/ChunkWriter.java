@@ -224,7 +224,7 @@ final class ChunkWriter {
     }
 
     private void store(List<RecordedChange> changes) throws IOException {
-        long start = changes.get(0).position();
+        long start = changes.getFirst().position();
         int length = (int) (changes.getLast().end() - start);
         buffer = buffer == null ? ByteBuffer.allocate((int) (2 * space.chunkBytes())) : buffer;
         ByteBuffer out = length <= buffer.capacity() ? buffer.clear() : ByteBuffer.allocate(length);

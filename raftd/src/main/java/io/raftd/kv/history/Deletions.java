@@ -37,7 +37,7 @@ final class Deletions extends AbstractList<RecordedChange> implements RandomAcce
 
     private Deletions(List<RecordedChange> changes, PackedCell[] cells) {
         this.cells = cells;
-        first = changes.get(0);
+        first = changes.getFirst();
         keyEnds = new int[cells.length];
         ends = new int[cells.length];
         formats = new ChangeFormat[cells.length];
@@ -57,7 +57,7 @@ final class Deletions extends AbstractList<RecordedChange> implements RandomAcce
      * {@code linkedAfter}, and each deletes a key whose value is in the old tree {@code before}.
      */
     static @Nullable Deletions of(List<RecordedChange> changes, KeyTree before) {
-        RecordedChange first = changes.get(0);
+        RecordedChange first = changes.getFirst();
         PackedCell[] cells = new PackedCell[changes.size()];
         for (int i = 0; i < cells.length; i++) {
             RecordedChange change = changes.get(i);

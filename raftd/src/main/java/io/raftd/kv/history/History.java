@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class History {
     /** The lowest feature level at which a change may have a back-reference. */
-    public static final int BORROWING_LEVEL = 5;
+    public static final int BACK_REFERENCE_LEVEL = 5;
 
     /** The seed of the hash in {@link #hash}. It is the word "trimmed" in ASCII. */
     private static final long TRIMMED_TAG = 0x7472696d6d6564L;
@@ -29,10 +29,10 @@ public final class History {
     private long leastSpare;
     private boolean started;
     private boolean closed;
-    private boolean mayBorrow;
+    private boolean mayReferBack;
 
     /** The lowest position that a new change may refer to, which is never a cleared one. */
-    private long borrowsFrom;
+    private long referableFrom;
 
     /** How many changes of the newest revision came before the last recorded one. */
     private int index;
@@ -92,7 +92,7 @@ public final class History {
     void resume(long storedOldest, long storedFirstChanged, long from, long revision) {
         started = true;
         retention.resume(storedOldest, storedFirstChanged, from, revision);
-        borrowsFrom = log.positionOf(storedFirstChanged);
+        referableFrom = log.positionOf(storedFirstChanged);
     }
 
     /**
@@ -102,7 +102,7 @@ public final class History {
      */
     public void clear(long newOldest, long revision) {
         retention.clear(newOldest, revision);
-        borrowsFrom = log.end();
+        referableFrom = log.end();
         log.seal();
     }
 
@@ -210,14 +210,14 @@ public final class History {
     }
 
     private ChangeFormat format(@Nullable Cell before) {
-        if (!mayBorrow || retention.hasLedger()) {
+        if (!mayReferBack || retention.hasLedger()) {
             return ChangeFormat.FIXED;
         }
         return before != null
                         && before.value().length() > 0
-                        && before.position() >= borrowsFrom
-                        && log.lends(before.position())
-                ? ChangeFormat.BORROWING
+                        && before.position() >= referableFrom
+                        && log.isReferable(before.position())
+                ? ChangeFormat.BACK_REFERENCE
                 : ChangeFormat.COMPACT;
     }
 
@@ -265,11 +265,11 @@ public final class History {
 
     /** Sets the feature level as of the last applied entry, which decides the changes' format. */
     public void allow(int featureLevel) {
-        mayBorrow = featureLevel >= BORROWING_LEVEL;
+        mayReferBack = featureLevel >= BACK_REFERENCE_LEVEL;
     }
 
-    /** Returns whether the cluster has reached {@link #BORROWING_LEVEL}. */
-    public boolean mayBorrow() {
-        return mayBorrow;
+    /** Returns whether the cluster has reached {@link #BACK_REFERENCE_LEVEL}. */
+    public boolean mayReferBack() {
+        return mayReferBack;
     }
 }

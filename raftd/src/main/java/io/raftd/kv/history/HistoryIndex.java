@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  *     changes
  */
 record HistoryIndex(long from, List<Chunk> chunks, Tombstones tombstones) {
-    private static final int WITHOUT_REACH = 1;
-    private static final int WITH_REACH = 2;
+    private static final int WITHOUT_DISTANCES = 1;
+    private static final int WITH_DISTANCES = 2;
     private static final int BUFFER_BYTES = 256 << 10;
 
     /**
@@ -57,14 +57,14 @@ record HistoryIndex(long from, List<Chunk> chunks, Tombstones tombstones) {
         CheckedOutputStream checked = new CheckedOutputStream(to, new CRC32C());
         DataOutputStream out =
                 new DataOutputStream(new BufferedOutputStream(checked, BUFFER_BYTES));
-        boolean withReach = chunks.stream().anyMatch(chunk -> chunk.needs() < chunk.start);
-        out.writeByte(withReach ? WITH_REACH : WITHOUT_REACH);
+        boolean withDistance = chunks.stream().anyMatch(chunk -> chunk.needs() < chunk.start);
+        out.writeByte(withDistance ? WITH_DISTANCES : WITHOUT_DISTANCES);
         out.writeLong(digest);
         out.writeLong(from);
         out.writeLong(tombstones.since());
         out.writeInt(chunks.size());
         for (Chunk chunk : chunks) {
-            chunk.describeTo(out, withReach);
+            chunk.describeTo(out, withDistance);
         }
         out.writeLong(tombstones.tree().size());
         for (TreeCursor at = tombstones.tree().cursor(); at.isValid(); at.next()) {
@@ -97,7 +97,9 @@ record HistoryIndex(long from, List<Chunk> chunks, Tombstones tombstones) {
         try (DataInputStream in = new DataInputStream(
                 new BufferedInputStream(files.readIndex(snapshot), BUFFER_BYTES))) {
             int version = in.readByte();
-            if (version < WITHOUT_REACH || version > WITH_REACH || in.readLong() != digest) {
+            if (version < WITHOUT_DISTANCES
+                    || version > WITH_DISTANCES
+                    || in.readLong() != digest) {
                 return null;
             }
             long from = in.readLong();
@@ -105,7 +107,7 @@ record HistoryIndex(long from, List<Chunk> chunks, Tombstones tombstones) {
             tombstones.forgetThrough(in.readLong(), 0);
             List<Chunk> chunks = new ArrayList<>();
             for (int left = in.readInt(); left > 0; left--) {
-                chunks.add(Chunk.describedBy(in, version == WITH_REACH));
+                chunks.add(Chunk.describedBy(in, version == WITH_DISTANCES));
             }
 
             for (long left = in.readLong(); left > 0; left--) {

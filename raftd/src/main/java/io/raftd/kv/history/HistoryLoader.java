@@ -121,8 +121,8 @@ public final class HistoryLoader {
         if (found == null) {
             found = scan(stored, first, keys, revision, damage::add);
         }
-        LenderCheck.Result checked =
-                new LenderCheck(found.chunks(), stored.end(), first).run(space);
+        BackReferenceCheck.Result checked =
+                new BackReferenceCheck(found.chunks(), stored.end(), first).run(space);
         long from = Math.max(found.from(), checked.lostThrough() + 1);
         damage.forEach(cause -> space.warnings().accept(History.shortened(cause, from)));
         found.tombstones().forgetThrough(from > first ? from - 1 : oldest - 1, 0);

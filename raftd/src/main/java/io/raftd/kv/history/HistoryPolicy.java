@@ -64,6 +64,6 @@ public record HistoryPolicy(long windowMs) {
      * a change that is younger than both {@link #SHORT_MS} and {@link #windowMs}.
      */
     public long shortUntilMs(History history) {
-        return Math.max(0, history.retention().squeezedMs() + Math.min(SHORT_MS, windowMs));
+        return Math.max(0, history.retention().evictedMs() + Math.min(SHORT_MS, windowMs));
     }
 }

@@ -1,6 +1,6 @@
 package io.raftd.kv.history;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -58,9 +58,9 @@ public final class HistoryRetention {
     private long droppedFor = -1;
 
     /** The time of the newest evicted change, and the {@link #limit} at its eviction. */
-    private long squeezedMs = Long.MIN_VALUE;
+    private long evictedMs = Long.MIN_VALUE;
 
-    private long squeezedLimit;
+    private long limitAtEviction;
     private @Nullable Chunk evicted;
 
     /** The revision of the last {@link #compact}, or 0. A restart forgets it. */
@@ -92,7 +92,7 @@ public final class HistoryRetention {
         compacted = 0;
         oldestResumable = newOldest;
         evicted = null;
-        squeezedMs = Long.MIN_VALUE;
+        evictedMs = Long.MIN_VALUE;
         tombstones.forgetThrough(newest, 0);
     }
 
@@ -180,8 +180,8 @@ public final class HistoryRetention {
      * Returns the time of the newest evicted change. Returns Long.MIN_VALUE if there is none, or if
      * the {@link #limit} has doubled since, because the history can then grow again.
      */
-    long squeezedMs() {
-        return limit() / 2 >= squeezedLimit ? Long.MIN_VALUE : squeezedMs;
+    long evictedMs() {
+        return limit() / 2 >= limitAtEviction ? Long.MIN_VALUE : evictedMs;
     }
 
     /**
@@ -197,7 +197,7 @@ public final class HistoryRetention {
     public void trim(long revision) {
         ledger = null;
         if (revision > oldest) {
-            squeezeBefore(revision);
+            evictBefore(revision);
         }
     }
 
@@ -208,10 +208,10 @@ public final class HistoryRetention {
         forbidResumingBefore(revision);
     }
 
-    private void squeezeBefore(long revision) {
+    private void evictBefore(long revision) {
         if (revision - 1 > untimedThrough && revision > oldestReadable()) {
-            squeezedMs = log.timeOf(revision - 1, squeezedMs);
-            squeezedLimit = limit();
+            evictedMs = log.timeOf(revision - 1, evictedMs);
+            limitAtEviction = limit();
         }
         dropBefore(revision);
     }
@@ -227,7 +227,7 @@ public final class HistoryRetention {
     /** Call this after the last change of a revision. It lets go of what nobody asks for. */
     public void endRevision() {
         if (ledger != null && ledger.exceedsLimit()) {
-            squeezeBefore(ledger.oldestWithinLimit());
+            evictBefore(ledger.oldestWithinLimit());
         }
         oldestReadable = Math.max(oldestReadable, Math.min(oldest, oldestNeeded()));
     }
@@ -250,7 +250,7 @@ public final class HistoryRetention {
         views++;
         return () -> {
             views--;
-            held.computeIfPresent(revision, (same, count) -> count == 1 ? null : count - 1);
+            held.computeIfPresent(revision, (_, count) -> count == 1 ? null : count - 1);
         };
     }
 
@@ -266,10 +266,10 @@ public final class HistoryRetention {
      * Frees the chunks and tombstones that no reader needs, and more tombstones if the heap is
      * short. Returns false if the budget has run out first.
      */
-    public boolean reclaim(Quota quota) {
+    public boolean reclaim(WorkBudget budget) {
         dropUnneeded();
         tombstones.forgetThrough(oldestReadable - 1, 0);
-        if (!tombstones.sweep(quota)) {
+        if (!tombstones.sweep(budget)) {
             return false;
         }
         // Once the tombstones take two thirds of the spare heap, forget those from the older half
@@ -296,7 +296,7 @@ public final class HistoryRetention {
         long needed = held.isEmpty() ? oldestReadable : Math.min(oldestReadable, held.firstKey());
         if (needed != droppedFor
                 && !log.chunks().isEmpty()
-                && log.chunks().get(0).lastRevision < needed) {
+                && log.chunks().getFirst().lastRevision < needed) {
             droppedFor = needed;
             drop(log.firstNeededBy(log.chunkOf(needed)));
         }
@@ -343,8 +343,8 @@ public final class HistoryRetention {
 
     private void noteEviction(int chunks) {
         Chunk last = log.chunks().get(chunks - 1);
-        squeezedMs = Math.max(squeezedMs, last.lastTimeMs);
-        squeezedLimit = limit();
+        evictedMs = Math.max(evictedMs, last.lastTimeMs);
+        limitAtEviction = limit();
         if (evicted() == null) {
             evicted = last;
         }

@@ -39,9 +39,9 @@ public record HistorySpace(HistoryFiles files, long bufferBytes, Consumer<String
      * Returns how many bytes a back-reference may span. That many bytes of dropped changes must
      * stay on disk, so the distance is at most a sixteenth of the allowance.
      */
-    long borrowingDistance(long allowance) {
+    long referenceDistance(long allowance) {
         return Math.min(
-                ChangeFormat.MAX_BORROWING_DISTANCE, Math.min(8 * bufferBytes, allowance / 16));
+                ChangeFormat.MAX_REFERENCE_DISTANCE, Math.min(8 * bufferBytes, allowance / 16));
     }
 
     /** Returns the size up to which a start scans the files, and needs no {@link HistoryIndex}. */

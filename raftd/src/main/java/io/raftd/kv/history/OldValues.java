@@ -1,7 +1,7 @@
 package io.raftd.kv.history;
 
-import io.raftd.capacity.work.Quota;
-import io.raftd.capacity.work.Signal;
+import io.raftd.capacity.work.Wakeup;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.kv.tree.Cell;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +20,12 @@ public final class OldValues {
      * How much work one read from the files may do before other readers get their turn. It is the
      * work of visiting 2048 keys.
      */
-    private static final long READ_WORK = 2048L * Quota.KEY;
+    private static final long READ_WORK = 2048L * WorkBudget.KEY;
 
     private final History history;
     private final long revision;
     private final long base;
-    private final Signal done = new Signal();
+    private final Wakeup done = new Wakeup();
     private @Nullable ChainSearch search;
     private @Nullable Cell cell;
     private int lookahead = 8;
@@ -52,7 +52,7 @@ public final class OldValues {
          *     they are long
          * @param to receives each changed key, and the position of its last change
          */
-        void changed(int keys, ObjLongConsumer<byte[]> to, Quota quota);
+        void changed(int keys, ObjLongConsumer<byte[]> to, WorkBudget budget);
     }
 
     public OldValues(History history, long revision, long base) {
@@ -100,32 +100,32 @@ public final class OldValues {
      * true if {@link #cell} now has the answer. Otherwise the caller should give up if
      * {@link #isLost}, and else call again in its next slice.
      */
-    public boolean find(byte[] key, long newest, Upcoming upcoming, Quota quota) {
+    public boolean find(byte[] key, long newest, Upcoming upcoming, WorkBudget budget) {
         if (reading || isLost()) {
-            return pause(quota);
+            return pause(budget);
         }
         ChangeLog log = history.log;
         long start = log.positionOf(revision + 1);
         ChainSearch.Wanted wanted = search == null ? null : search.get(key);
         if (search == null || wanted == null) {
-            long room = history.retention().readAheadBytes() / 2;
-            search = new ChainSearch(revision, base, start, Math.min(MAX_VALUE_BYTES, room));
+            long space = history.retention().readAheadBytes() / 2;
+            search = new ChainSearch(revision, base, start, Math.min(MAX_VALUE_BYTES, space));
             wanted = search.add(key, newest);
             if (!log.isRecent(start)) {
                 upcoming.changed(
-                        (int) Math.min(lookahead, room / ChainSearch.KEY_BYTES),
+                        (int) Math.min(lookahead, space / ChainSearch.KEY_BYTES),
                         search::add,
-                        quota);
+                        budget);
                 lookahead = Math.min(MAX_KEYS, 2 * lookahead);
             }
         }
         if (!wanted.loaded && log.isRecent(start)) {
-            searchHeap(search, wanted, quota);
+            searchHeap(search, wanted, budget);
         } else if (!wanted.loaded) {
             searchFiles(search, wanted);
         }
         if (reading || failed) {
-            return pause(quota);
+            return pause(budget);
         }
         cell = wanted.cell;
         return wanted.loaded;
@@ -139,16 +139,16 @@ public final class OldValues {
         return cell;
     }
 
-    private boolean pause(Quota quota) {
+    private boolean pause(WorkBudget budget) {
         if (reading) {
-            quota.await(done);
+            budget.await(done);
         }
         return false;
     }
 
-    private void searchHeap(ChainSearch running, ChainSearch.Wanted wanted, Quota quota) {
+    private void searchHeap(ChainSearch running, ChainSearch.Wanted wanted, WorkBudget budget) {
         try {
-            running.run(wanted, history.log::recentAt, history.log::recentAt, quota);
+            running.run(wanted, history.log::recentAt, history.log::recentAt, budget);
             heapBytes = running.heapBytes();
         } catch (UnreadableChange e) {
             throw new IllegalStateException("the history in the heap is inconsistent", e);
@@ -162,7 +162,7 @@ public final class OldValues {
         history.log.reads.submit(
                 !forClient,
                 (sequential, scattered) -> {
-                    running.run(wanted, sequential, scattered, new Quota(READ_WORK));
+                    running.run(wanted, sequential, scattered, new WorkBudget(READ_WORK));
                     return running.heapBytes();
                 },
                 size -> {

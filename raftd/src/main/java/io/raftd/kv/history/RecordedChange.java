@@ -51,7 +51,7 @@ public record RecordedChange(
 
     /** Returns the lowest position that reading this change needs, including its back-reference. */
     long needs() {
-        return format == ChangeFormat.BORROWING ? previous : position;
+        return format == ChangeFormat.BACK_REFERENCE ? previous : position;
     }
 
     /**
@@ -93,18 +93,18 @@ public record RecordedChange(
             return this;
         }
         try {
-            return with(length, borrow(source.at(previous), before));
+            return with(length, withValueFrom(source.at(previous), before));
         } catch (UnreadableChange e) {
             throw e.neededBy(revision);
         }
     }
 
-    private Cell borrow(RecordedChange lender, Cell before) throws UnreadableChange {
-        Cell old = lender.after;
+    private Cell withValueFrom(RecordedChange referenced, Cell before) throws UnreadableChange {
+        Cell old = referenced.after;
         if (old == null
                 || old.modRevision() != before.modRevision()
                 || old.value().length() != absentBytes
-                || !Arrays.equals(lender.key, key)) {
+                || !Arrays.equals(referenced.key, key)) {
             throw new UnreadableChange(previous, "the change belongs elsewhere");
         }
         return old;

@@ -1,6 +1,6 @@
 package io.raftd.kv.history;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.RestoreStep.Pair;
 import io.raftd.kv.tree.Cell;
@@ -126,14 +126,14 @@ public final class Tombstones {
     }
 
     /** Frees the memory of forgotten tombstones. Returns false if the budget has run out first. */
-    boolean sweep(Quota quota) {
+    boolean sweep(WorkBudget budget) {
         while (toSweep > 0 && bytes > 0) {
-            if (quota.isUsedUp()) {
+            if (budget.isUsedUp()) {
                 return false;
             }
             TreeCursor next = tree.cursor(KeyRange.prefix(NOTHING).after(swept), Long.MIN_VALUE);
             swept = next.isValid() ? next.key() : NOTHING;
-            quota.spend(Quota.KEY + swept.length);
+            budget.spend(WorkBudget.KEY + swept.length);
             if (next.isValid()) {
                 toSweep--;
                 if (next.cell().createRevision() <= since) {

@@ -19,7 +19,7 @@ final class UnreadableChange extends IOException {
     final boolean absent;
 
     private boolean leftOut;
-    private long borrower = -1;
+    private long referrer = -1;
 
     UnreadableChange(long position, String reason) {
         this(position, reason, false);
@@ -48,13 +48,13 @@ final class UnreadableChange extends IOException {
 
     /** Notes that a change at {@code revision} refers to this one, and returns this exception. */
     UnreadableChange neededBy(long revision) {
-        borrower = revision;
+        referrer = revision;
         return this;
     }
 
     /** Returns the revision that was passed to {@link #neededBy}, or -1. */
-    long borrower() {
-        return borrower;
+    long referrer() {
+        return referrer;
     }
 
     static UnreadableChange absent(long position) {

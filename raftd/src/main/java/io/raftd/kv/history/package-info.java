@@ -43,7 +43,7 @@
  * {@link io.raftd.kv.history.Ledger}.
  *
  * <p>The event loop never touches a file. A reader that needs data from a file ends its slice with
- * {@link io.raftd.capacity.work.Quota#await}, and tries again when another thread has read the
+ * {@link io.raftd.capacity.work.WorkBudget#await}, and tries again when another thread has read the
  * data.
  *
  * <pre>

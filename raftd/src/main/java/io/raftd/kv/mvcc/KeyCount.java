@@ -1,6 +1,6 @@
 package io.raftd.kv.mvcc;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ public final class KeyCount {
     }
 
     /** Takes one step, as a cursor does. Returns false once {@link #value} is final. */
-    public boolean advance(Quota quota) {
+    public boolean advance(WorkBudget budget) {
         if (done) {
             return false;
         }
@@ -38,7 +38,7 @@ public final class KeyCount {
             return false;
         }
         boolean existed = changed.isKnownToHaveExisted();
-        resolving = !existed && !changed.resolve(quota);
+        resolving = !existed && !changed.resolve(budget);
         if (!resolving) {
             value += (existed || changed.exists() ? 1 : 0) - (changed.existsNow() ? 1 : 0);
         }

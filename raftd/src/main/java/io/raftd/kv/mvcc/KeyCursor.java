@@ -2,7 +2,7 @@ package io.raftd.kv.mvcc;
 
 import static java.util.Objects.requireNonNull;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.history.OldValues;
@@ -82,25 +82,27 @@ public final class KeyCursor {
      * Finds out what the key was. Returns false if this must be called again, which is of no use
      * once the revision {@link KeysAt#isLost}.
      */
-    public boolean resolve(Quota quota) {
-        return resolved || resolve(this::upcoming, quota);
+    public boolean resolve(WorkBudget budget) {
+        return resolved || resolve(this::upcoming, budget);
     }
 
-    /** Like {@link #resolve(Quota)}, for a reader that comes to the keys of other cursors next. */
-    public boolean resolveBefore(Collection<KeyCursor> others, Quota quota) {
+    /**
+     * Like {@link #resolve(WorkBudget)}, for a reader that comes to the keys of other cursors next.
+     */
+    public boolean resolveBefore(Collection<KeyCursor> others, WorkBudget budget) {
         return resolve(
                 (count, changed, _) -> others.stream()
                         .filter(other ->
                                 other != this && !other.resolved && other.keys.equals(keys))
                         .limit(count)
                         .forEach(other -> changed.accept(other.key(), other.position())),
-                quota);
+                budget);
     }
 
-    private boolean resolve(OldValues.Upcoming upcoming, Quota quota) {
+    private boolean resolve(OldValues.Upcoming upcoming, WorkBudget budget) {
         if (!resolved) {
             OldValues values = requireNonNull(keys.past()).values();
-            resolved = values.find(key(), position(), upcoming, quota);
+            resolved = values.find(key(), position(), upcoming, budget);
             Cell old = resolved ? values.cell() : null;
             cell = old == null ? null : PackedCell.of(old);
         }
@@ -111,12 +113,12 @@ public final class KeyCursor {
         return requireNonNull(current).cell().position();
     }
 
-    private void upcoming(int count, ObjLongConsumer<byte[]> changed, Quota quota) {
+    private void upcoming(int count, ObjLongConsumer<byte[]> changed, WorkBudget budget) {
         KeyCursor ahead = new KeyCursor(this);
-        for (long left = (long) count * Quota.KEY; left > 0 && ahead.advance(); ) {
-            long work = ahead.resolved ? Quota.KEY / 4 : Quota.KEY + ahead.keyLength();
+        for (long left = (long) count * WorkBudget.KEY; left > 0 && ahead.advance(); ) {
+            long work = ahead.resolved ? WorkBudget.KEY / 4 : WorkBudget.KEY + ahead.keyLength();
             left -= work;
-            quota.spend(work);
+            budget.spend(work);
             if (!ahead.resolved) {
                 changed.accept(ahead.key(), ahead.position());
             }

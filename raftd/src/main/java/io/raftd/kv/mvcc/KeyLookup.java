@@ -2,7 +2,7 @@ package io.raftd.kv.mvcc;
 
 import static java.util.Objects.requireNonNull;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.history.OldValues;
@@ -40,11 +40,11 @@ public final class KeyLookup {
     }
 
     /** Returns whether the lookup has ended. At the newest revision, it has from the start. */
-    public boolean advance(Quota quota) {
+    public boolean advance(WorkBudget budget) {
         if (past == null) {
             return true;
         }
-        if (!past.find(key, lastChange, (count, changed, _) -> {}, quota)) {
+        if (!past.find(key, lastChange, (_, _, _) -> {}, budget)) {
             return past.isLost();
         }
         Cell cell = past.cell();

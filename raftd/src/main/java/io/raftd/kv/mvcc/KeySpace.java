@@ -3,7 +3,7 @@ package io.raftd.kv.mvcc;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.accounts.Accounts;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.Declined.Cause;
 import io.raftd.kv.command.Item;
@@ -63,7 +63,7 @@ public final class KeySpace {
     private @Nullable KeySpace beforeChanges;
 
     /**
-     * The state before the last large revision, if the tombstones had no room beside it. It shows
+     * The state before the last large revision, if the tombstones had no space beside it. It shows
      * the older revisions in their place, for as long as memory allows.
      */
     private @Nullable KeySpace beforeDeletion;
@@ -396,26 +396,26 @@ public final class KeySpace {
     }
 
     /** Returns whether a writer must pause. It never does where readers would see half a write. */
-    public boolean mustPause(Quota quota) {
+    public boolean mustPause(WorkBudget budget) {
         if (changing && beforeChanges == null) {
             return false;
         }
         if (history.isCongested() || lacksMemory.getAsBoolean()) {
-            quota.suspend();
+            budget.suspend();
         }
-        return quota.isUsedUp();
+        return budget.isUsedUp();
     }
 
     /**
      * Ends the current revision and shows it to readers. Returns false if this has paused, and must
      * be called again.
      */
-    public boolean endRevision(Quota quota) {
+    public boolean endRevision(WorkBudget budget) {
         while (!shrunk.isEmpty()) {
-            if (mustPause(quota)) {
+            if (mustPause(budget)) {
                 return false;
             }
-            quota.spend(Quota.KEY);
+            budget.spend(WorkBudget.KEY);
             leases.removeIfUnused(shrunk.remove());
         }
         changing = false;

@@ -65,7 +65,7 @@ public final class KeyTable {
     }
 
     public void put(byte[] key, Cell cell) {
-        update(key, old -> cell);
+        update(key, _ -> cell);
     }
 
     /** See {@link KeyTree#append}. */

@@ -186,7 +186,7 @@ public final class LeaseTable {
     public int countOverdue(long sinceEntryMs, long maxKeys) {
         int[] found = {0};
         int[] left = {(int) Math.min(maxKeys, Integer.MAX_VALUE)};
-        byDeadline.forEach((key, lease) -> {
+        byDeadline.forEach((_, lease) -> {
             if (lease.deadlineMs >= clockMs + sinceEntryMs) {
                 return false;
             }
@@ -231,7 +231,7 @@ public final class LeaseTable {
     }
 
     void renewAll() {
-        byId.fork().forEach((id, lease) -> {
+        byId.fork().forEach((_, lease) -> {
             renew(lease);
             return true;
         });

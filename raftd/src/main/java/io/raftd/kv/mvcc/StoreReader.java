@@ -9,9 +9,10 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens views of the store for readers that take more than one turn. A reader is the answer to
- * {@link #QUERY}. Use it at once: unlike its views, it is valid only until the next write. Views
- * belong to the event loop.
+ * Gives read access to the store as of the last complete revision. The store answers {@link #QUERY}
+ * with a reader, which is valid only until the next write. A read that takes several turns of the
+ * event loop must open a <i>view</i>, such as {@link #keys} or {@link #leases}, which later writes
+ * do not affect. Use readers and views only on the event loop.
  */
 public final class StoreReader implements StateMachine.Answer {
     /** Asks the store for a reader. */
@@ -35,7 +36,7 @@ public final class StoreReader implements StateMachine.Answer {
         return keys.revision();
     }
 
-    /** Returns whether a client has changed a key, so that the store takes no import. */
+    /** Returns whether a client has changed a key. The store then refuses an import from etcd. */
     public boolean isWrittenTo() {
         return writtenTo;
     }
@@ -50,7 +51,10 @@ public final class StoreReader implements StateMachine.Answer {
         return Math.max(keys.oldestReadable(), Math.min(keys.oldestRevision(), revision()));
     }
 
-    /** Returns where a watch from a revision begins, which is later if that has no changes. */
+    /**
+     * Returns the first revision that a watch from {@code from} must read. 0 stands for the next
+     * revision, and a revision that is known to have no changes is skipped.
+     */
     public long watchStart(long from) {
         return from == 0 ? revision() + 1 : keys.retention().skipEmpty(from);
     }
@@ -70,9 +74,7 @@ public final class StoreReader implements StateMachine.Answer {
         return keys.oldestViewable();
     }
 
-    /**
-     * Returns whether the store has made room for a snapshot that is being loaded, and has no data.
-     */
+    /** Returns whether the store has dropped its data to free memory for loading a snapshot. */
     public boolean isDiscarded() {
         return keys.history().isClosed();
     }
@@ -82,12 +84,12 @@ public final class StoreReader implements StateMachine.Answer {
         return viewBytes.getAsLong();
     }
 
-    /** Returns about how many bytes the changes from a revision on have. */
+    /** Returns the approximate size of the changes at and after a revision. */
     public long bytesFrom(long revision) {
         return keys.history().bytesFrom(revision);
     }
 
-    /** Returns whether reading the changes from a revision on takes the files. */
+    /** Returns whether some changes at or after a revision must be read from disk. */
     public boolean isCold(long revision) {
         return keys.history().isCold(revision);
     }
@@ -101,7 +103,7 @@ public final class StoreReader implements StateMachine.Answer {
         return keys.index();
     }
 
-    /** Returns the term of that entry, if the store {@link #keepsHistory}. */
+    /** Returns the term of the last applied entry. It is known only if {@link #keepsHistory}. */
     public long appliedTerm() {
         return keys.leases().term();
     }
@@ -172,6 +174,7 @@ public final class StoreReader implements StateMachine.Answer {
         return keys.leaseView();
     }
 
+    /** Opens a view of the leases. */
     public LeaseView leases() {
         return new LeaseView(keys.leases().fork(), keys.nowMs(), live);
     }

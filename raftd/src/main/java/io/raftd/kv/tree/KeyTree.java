@@ -26,7 +26,7 @@ public final class KeyTree {
      * because ascending keys fill it next, and each of them would otherwise copy it to make it
      * grow. It is never shared with a pinned copy.
      */
-    private @Nullable TreeLeaf roomy;
+    private @Nullable TreeLeaf spacious;
 
     /** Computes a key's next cell from its current one. Null stands for an absent key. */
     @FunctionalInterface
@@ -49,7 +49,7 @@ public final class KeyTree {
 
     /** Returns a read-only copy, which must be closed with {@link #unpin}. */
     public KeyTree pin() {
-        releaseRoom();
+        releaseSpace();
         return new KeyTree(generations, pin == null ? generations.pin() : pin.duplicate(), root);
     }
 
@@ -115,7 +115,7 @@ public final class KeyTree {
     }
 
     public void put(byte[] key, Cell cell) {
-        update(key, old -> cell);
+        update(key, _ -> cell);
     }
 
     /**
@@ -132,7 +132,7 @@ public final class KeyTree {
     }
 
     public void remove(byte[] key) {
-        update(key, old -> null);
+        update(key, _ -> null);
     }
 
     /** Inserts, replaces or removes a key. The function must not use this tree. */
@@ -214,15 +214,15 @@ public final class KeyTree {
     private void split(TreeBranch parent, int i) {
         parent.splitChild(i, generations.current());
         if (parent.child(i + 1) instanceof TreeLeaf upper) {
-            releaseRoom();
-            roomy = upper;
+            releaseSpace();
+            spacious = upper;
         }
     }
 
-    private void releaseRoom() {
-        if (roomy != null) {
-            roomy.releaseBytes();
-            roomy = null;
+    private void releaseSpace() {
+        if (spacious != null) {
+            spacious.releaseBytes();
+            spacious = null;
         }
     }
 

@@ -77,7 +77,7 @@ public final class OrderedMap<V> {
         }
         Node<V> node = root;
         while (node.height > 0) {
-            node = node.childWithRoom(key);
+            node = node.childWithSpace(key);
         }
         return node;
     }
@@ -132,7 +132,7 @@ public final class OrderedMap<V> {
     /** Returns the smallest key at or after {@code from}, or null if there is none. */
     public byte @Nullable [] ceilingKey(byte[] from) {
         byte[][] found = {null};
-        forEachFrom(from, (key, value) -> {
+        forEachFrom(from, (key, _) -> {
             found[0] = key;
             return false;
         });
@@ -334,7 +334,7 @@ public final class OrderedMap<V> {
          * Returns the child for the key. Ensures that the child has this node's owner and a free
          * slot. A full child is split now, while this node still has space for the new half.
          */
-        Node<V> childWithRoom(byte[] key) {
+        Node<V> childWithSpace(byte[] key) {
             int i = indexOfChild(key);
             Node<V> child = ownChild(i);
             if (!child.isFull()) {

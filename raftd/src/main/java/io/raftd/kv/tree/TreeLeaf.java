@@ -19,7 +19,7 @@ final class TreeLeaf extends TreeNode {
     private static final int KEY = 2;
     private static final long OFFSET = 0x3ffff;
 
-    /** A page has room for this many of its longest key, since its separator may be as long. */
+    /** A page has space for this many of its longest key, since its separator may be as long. */
     private static final int LEAST_KEYS = 32;
 
     private byte[] bytes = {};

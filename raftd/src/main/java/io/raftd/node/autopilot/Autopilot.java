@@ -39,7 +39,7 @@ public final class Autopilot {
     private final UUID cluster;
     private final Raft raft;
     private final Member self;
-    private final Leadership leadership;
+    private final LocalLeader leadership;
     private final Transport transport;
     private final Consumer<Event> events;
     private final Applicants applicants = new Applicants();
@@ -74,7 +74,7 @@ public final class Autopilot {
             UUID cluster,
             Raft raft,
             String address,
-            Leadership leadership,
+            LocalLeader leadership,
             Transport transport,
             Consumer<Event> events) {
         this.on = on;
@@ -286,7 +286,7 @@ public final class Autopilot {
     }
 
     private Task checked(Task task) {
-        Leadership.Objection objection =
+        LocalLeader.Objection objection =
                 task.change() == null ? null : leadership.check(task.change());
         if (objection == null) {
             return task;

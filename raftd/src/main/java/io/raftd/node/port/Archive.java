@@ -27,7 +27,7 @@ public interface Archive {
      * @param bases oldest first
      * @param firstIndex the oldest entry that can be read
      */
-    record Reach(List<Base> bases, long firstIndex, long lastIndex) {}
+    record Retained(List<Base> bases, long firstIndex, long lastIndex) {}
 
     /**
      * Consecutive entries during which the leader's wall clock was not set, so that their times
@@ -41,31 +41,38 @@ public interface Archive {
      * How far back the node reaches, and what limits that.
      *
      * @param baseIndex the index of the oldest base
-     * @param reachMs the age of that base
-     * @param roomBytes the size that the archived files may have
+     * @param retentionMs the age of that base
+     * @param spaceBytes the size that the archived files may have
      * @param diskLimits whether that is due to the free space, and not to the size limit
-     * @param lacksRoom whether the reach is below {@code wantedMs} for want of room, or will be
-     *     after the next snapshot
+     * @param lacksSpace whether the retention is below {@code wantedMs} for lack of space, or will
+     *     be after the next snapshot
      * @param mountedApart whether the log or the snapshots are on another file system than the
      *     archive, so that their files are deleted instead
      */
     record Usage(
             long baseIndex,
-            long reachMs,
+            long retentionMs,
             long wantedMs,
             long bytes,
-            long roomBytes,
+            long spaceBytes,
             boolean diskLimits,
-            boolean lacksRoom,
+            boolean lacksSpace,
             boolean mountedApart) {
         public Usage withMountedApart(boolean apart) {
             return new Usage(
-                    baseIndex, reachMs, wantedMs, bytes, roomBytes, diskLimits, lacksRoom, apart);
+                    baseIndex,
+                    retentionMs,
+                    wantedMs,
+                    bytes,
+                    spaceBytes,
+                    diskLimits,
+                    lacksSpace,
+                    apart);
         }
     }
 
-    /** Returns the reach, given the last index that is both committed and durable. */
-    Reach reach(long committed) throws IOException;
+    /** Returns what the node retains, given the last index that is both committed and durable. */
+    Retained retained(long committed) throws IOException;
 
     /** Reads part of a base's file. The result is shorter only at the end of the file. */
     byte[] snapshot(long index, long offset, int maxBytes) throws IOException;
@@ -80,10 +87,10 @@ public interface Archive {
      * Returns the runs of the entries in reach, oldest first. A call reads a limited piece of the
      * log, and the next one continues there, so the runs may end early.
      */
-    List<ClockRun> clockRuns(Reach reach) throws IOException;
+    List<ClockRun> clockRuns(Retained retained) throws IOException;
 
     /**
-     * Measures the disk, and deletes the files that are too old, or for which there is no room.
+     * Measures the disk, and deletes the files that are too old, or for which there is no space.
      * Those that a replay is reading stay for a limited time.
      */
     void prune(long wallTimeMs) throws IOException;

@@ -1,9 +1,9 @@
 package io.raftd.node.port;
 
 /**
- * Divides a node's <i>room</i>, which is the free space of its disk plus what its own files take. A
- * reserve stays free, and the snapshots get what they need. The log, the history and the archive
- * share the rest. As the room shrinks or the log grows, first the archive gives way, then the
+ * Divides a node's <i>space</i>, which is the free space of its disk plus what its own files take.
+ * A reserve stays free, and the snapshots get what they need. The log, the history and the archive
+ * share the rest. As the space shrinks or the log grows, first the archive gives way, then the
  * history, and then the log, by an early snapshot.
  *
  * @param nextSnapshotBytes the size that the next snapshot is expected to have
@@ -15,12 +15,12 @@ public record DiskPlan(long freeBytes, Usage used, long nextSnapshotBytes) {
 
     /**
      * The largest share of a history on any disk, because a start may have to read all of it. The
-     * lenders come on top.
+     * referenced changes come on top.
      */
     public static final long MAX_HISTORY_BYTES = 8L << 30;
 
-    /** The most that a history keeps only to lend old values, which is part of its format. */
-    public static final long MAX_LENDER_BYTES = 32 << 20;
+    /** The most that a history keeps only for back-references, which is part of its format. */
+    public static final long MAX_REFERENCED_BYTES = 32 << 20;
 
     /** The history frees its space in files of this size, which is part of its format. */
     public static final int HISTORY_FILE_BYTES = 8 << 20;
@@ -30,12 +30,12 @@ public record DiskPlan(long freeBytes, Usage used, long nextSnapshotBytes) {
 
     private static final long MAX_RESERVE_BYTES = 512L << 20;
 
-    /** With less room beside its snapshots, a node would hardly stop taking them. */
+    /** With less space beside its snapshots, a node would hardly stop taking them. */
     private static final long MIN_WORKING_BYTES = 64L << 20;
 
     private static final long MIN_SEGMENT_BYTES = 1L << 20;
 
-    /** The default limit of the archive is at least this, if the disk has the room. */
+    /** The default limit of the archive is at least this, if the disk has the space. */
     private static final long SMALL_ARCHIVE_BYTES = 1L << 30;
 
     /**
@@ -56,7 +56,7 @@ public record DiskPlan(long freeBytes, Usage used, long nextSnapshotBytes) {
         }
     }
 
-    public long room() {
+    public long space() {
         return freeBytes + used.total();
     }
 
@@ -76,7 +76,7 @@ public record DiskPlan(long freeBytes, Usage used, long nextSnapshotBytes) {
     }
 
     private long besideSnapshots() {
-        return Math.max(0, room() - snapshotsLimit());
+        return Math.max(0, space() - snapshotsLimit());
     }
 
     private long shared() {
@@ -113,24 +113,24 @@ public record DiskPlan(long freeBytes, Usage used, long nextSnapshotBytes) {
         return Math.min(besideLog(), Math.min(MAX_HISTORY_BYTES, shared() / 4));
     }
 
-    /** Returns the room for the history and its lenders. */
+    /** Returns the space for the history and the older changes that it refers to. */
     public long historyCapacity() {
         return Math.max(0, besideSnapshots() - spareBytes() - used.log);
     }
 
-    /** Returns what the lenders must leave free. */
+    /** Returns what those older changes must leave free. */
     public long spareBytes() {
         return reserve() / 2;
     }
 
     /** Returns what is left for the archive, whatever the settings ask for. */
     public long archiveLimit() {
-        long lenders = Math.clamp(used.history - historyLimit(), 0, MAX_LENDER_BYTES);
-        return Math.max(0, besideLog() - historyLimit() - lenders);
+        long referenced = Math.clamp(used.history - historyLimit(), 0, MAX_REFERENCED_BYTES);
+        return Math.max(0, besideLog() - historyLimit() - referenced);
     }
 
     /**
-     * Returns the most that the archive takes without a setting, to leave room to other programs.
+     * Returns the most that the archive takes without a setting, to leave space to other programs.
      */
     public long archiveShare() {
         return Math.max(SMALL_ARCHIVE_BYTES, (freeBytes + used.archive) / 4);
@@ -138,19 +138,19 @@ public record DiskPlan(long freeBytes, Usage used, long nextSnapshotBytes) {
 
     /**
      * Returns whether a snapshot that is not due does no harm. It must leave the reserve free, and
-     * the archive must have room for what it replaces, or the latest writes could not be undone.
+     * the archive must have space for what it replaces, or the latest writes could not be undone.
      */
     public boolean affordsExtraSnapshot() {
         return nextSnapshotBytes + reserve() <= freeBytes
                 && used.snapshot + used.log <= Math.min(archiveLimit(), archiveShare());
     }
 
-    /** Returns whether superseded files may stay. They go if only they make the room too small. */
+    /** Returns whether superseded files may stay. They go if only they make the space too small. */
     public boolean keepsSuperseded() {
-        return room() - used.superseded >= neededRoom() || room() < neededRoom();
+        return space() - used.superseded >= neededSpace() || space() < neededSpace();
     }
 
-    private long neededRoom() {
+    private long neededSpace() {
         return twoSnapshots() + Math.max(MIN_WORKING_BYTES, nextSnapshotBytes);
     }
 
@@ -158,15 +158,15 @@ public record DiskPlan(long freeBytes, Usage used, long nextSnapshotBytes) {
     public long optionalBytes() {
         return used.archive
                 + Math.max(0, used.history - HISTORY_FILE_BYTES)
-                + (room() < neededRoom() ? 0 : used.superseded);
+                + (space() < neededSpace() ? 0 : used.superseded);
     }
 
     /**
-     * Returns the free space below which the disk is low: the room is too small, or the next
+     * Returns the free space below which the disk is low: the space is too small, or the next
      * snapshot, without which the log cannot shrink, would not fit.
      */
     public long neededBytes() {
         long forSnapshot = nextSnapshotBytes - used.unfinished - optionalBytes();
-        return Math.max(0, Math.max(neededRoom() - used.total(), forSnapshot));
+        return Math.max(0, Math.max(neededSpace() - used.total(), forSnapshot));
     }
 }

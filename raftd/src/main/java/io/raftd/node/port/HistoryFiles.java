@@ -17,13 +17,13 @@ public interface HistoryFiles {
     /** An index that has no snapshot, and so no mark. */
     long NO_SNAPSHOT = 0;
 
-    /** What any four bytes read as that release 1.2.0 has left out for want of room. */
+    /** What any four bytes read as that release 1.2.0 has left out for lack of space. */
     int LEFT_OUT = 0xeeeeeeee;
 
     /** Writes bytes at a position, without an fsync. */
     void write(long position, ByteBuffer bytes) throws IOException;
 
-    /** Frees the room of the bytes before a position, or of most of them. */
+    /** Frees the space of the bytes before a position, or of most of them. */
     void deleteBefore(long position) throws IOException;
 
     /** Makes the bytes before {@code end} durable, as the history of the snapshot at an index. */
@@ -61,13 +61,16 @@ public interface HistoryFiles {
      * What the disk has for a history, in bytes.
      *
      * @param allowance for the changes that it offers
-     * @param capacity for those and the older ones that only lend their values
+     * @param capacity for those and the older ones that they refer to
      */
     record Share(long allowance, long capacity) {
         public static final Share LARGEST = new Share(
-                DiskPlan.MAX_HISTORY_BYTES, DiskPlan.MAX_HISTORY_BYTES + DiskPlan.MAX_LENDER_BYTES);
+                DiskPlan.MAX_HISTORY_BYTES,
+                DiskPlan.MAX_HISTORY_BYTES + DiskPlan.MAX_REFERENCED_BYTES);
 
-        /** Returns a share with at least this allowance, and half as much for its lenders. */
+        /**
+         * Returns a share with at least this allowance, and half as much for referenced changes.
+         */
         public Share atLeast(long bytes) {
             return new Share(Math.max(allowance, bytes), Math.max(capacity, bytes + bytes / 2));
         }

@@ -1,6 +1,6 @@
 package io.raftd.node.port;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.node.port.StateMachine.Answer;
 import io.raftd.node.port.StateMachine.Query;
 import io.raftd.node.port.StateMachine.Result;
@@ -62,9 +62,11 @@ public sealed interface Input {
             return Entry.HEADER + command.length;
         }
 
-        /** Returns the work of storing and applying the command, in the unit of {@link Quota}. */
+        /**
+         * Returns the work of storing and applying the command, in the unit of {@link WorkBudget}.
+         */
         public long cost() {
-            return bytes() + visits * Quota.KEY;
+            return bytes() + visits * WorkBudget.KEY;
         }
 
         public boolean isUrgent() {

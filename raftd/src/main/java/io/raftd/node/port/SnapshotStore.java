@@ -92,7 +92,7 @@ public interface SnapshotStore {
 
     /**
      * Stores what {@link #readHistory} has returned on another node. The parts arrive in order, and
-     * {@code back} 0 starts anew. Returns false if the part is beyond the tail, or the disk does
+     * {@code back} 0 starts again. Returns false if the part is beyond the tail, or the disk does
      * not take it.
      */
     boolean stageHistory(Snapshot snapshot, long back, byte[] bytes) throws IOException;

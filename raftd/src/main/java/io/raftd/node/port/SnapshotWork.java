@@ -2,5 +2,9 @@ package io.raftd.node.port;
 
 import io.raftd.names.SnapshotStep;
 
-/** How far a pass over a snapshot file has come. The total of a new file is an estimate. */
+/**
+ * The progress of a long operation on a snapshot file, such as writing or loading it.
+ *
+ * @param totalBytes the size of the file, which is an estimate while the file is being written
+ */
 public record SnapshotWork(SnapshotStep step, long doneBytes, long totalBytes) {}

@@ -1,6 +1,6 @@
 package io.raftd.node.port;
 
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.raft.model.Entry;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,12 +32,12 @@ public interface StateMachine {
     Result apply(Entry entry);
 
     /**
-     * Applies the next committed entry as far as the quota goes. Returns null if the entry is not
-     * finished; the caller then passes the same entry again, after the next input if the quota
-     * {@link Quota#isWaiting}. Meanwhile, queries see no half-done write, and {@link #digest} and
-     * {@link #view} must not be called.
+     * Applies the next committed entry as far as the budget goes. Returns null if the entry is not
+     * finished; the caller then passes the same entry again, after the next input if the budget
+     * {@link WorkBudget#isWaiting}. Meanwhile, queries see no half-done write, and {@link #digest}
+     * and {@link #view} must not be called.
      */
-    default @Nullable Result apply(Entry entry, Quota quota) {
+    default @Nullable Result apply(Entry entry, WorkBudget budget) {
         return apply(entry);
     }
 
@@ -112,7 +112,8 @@ public interface StateMachine {
 
     /**
      * Returns whether the state is still in a form that only replays need. It then takes no
-     * client's command, until the feature level has risen and {@link #upkeep} has converted it.
+     * client's command, until the feature level has risen and {@link #maintenance} has converted
+     * it.
      */
     default boolean needsMigration() {
         return false;
@@ -125,7 +126,7 @@ public interface StateMachine {
      * @param nowMs the current cluster time
      * @param maxStateBytes the lowest size limit of any member
      */
-    default List<byte[]> upkeep(long nowMs, long maxStateBytes) {
+    default List<byte[]> maintenance(long nowMs, long maxStateBytes) {
         return List.of();
     }
 
@@ -147,7 +148,7 @@ public interface StateMachine {
 
     /** Begins a forecast at the first entry that is not completely applied. */
     default Forecast forecast() {
-        return (command, clusterTimeMs) -> null;
+        return (_, _) -> null;
     }
 
     /** Looks ahead at committed commands of the current term, without changing the state. */

@@ -21,8 +21,8 @@ public interface StorageRepair {
     FileCheck checkFiles();
 
     /**
-     * Writes the hard state and the end of the log anew, as far as {@link #checkFiles} has found
-     * them lost. Entries that the caller does not know to be durable may be dropped.
+     * Rewrites the hard state and the end of the log, as far as {@link #checkFiles} has found them
+     * lost. Entries that the caller does not know to be durable may be dropped.
      *
      * @param neededFrom the first entry that the node has yet to apply. If the tail starts later,
      *     the entries before it are read from the lost files if that is still possible.

@@ -131,14 +131,14 @@ public sealed interface Event {
      * @param diskStalled whether the leader's disk has stalled
      * @param diskFull whether the leader's disk has no space for new entries
      */
-    record HandoverBegun(
-            long term, ReplicaId target, boolean diskStalled, boolean diskFull, HandoverCause cause)
+    record LeadershipTransferBegun(
+            long term, ReplicaId target, boolean diskStalled, boolean diskFull, TransferCause cause)
             implements Event {}
 
     /**
      * A leadership transfer was aborted, because it timed out or the target is no longer a voter.
      */
-    record HandoverFailed(long term, ReplicaId target) implements Event {}
+    record LeadershipTransferFailed(long term, ReplicaId target) implements Event {}
 
     /**
      * The uncommitted entries {@code from} through {@code to} were replaced by entries from the

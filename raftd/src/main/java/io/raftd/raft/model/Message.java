@@ -47,7 +47,7 @@ public sealed interface Message {
             long lastIndex,
             long lastTerm,
             boolean transfer,
-            HandoverCause cause)
+            TransferCause cause)
             implements Message {}
 
     /**
@@ -86,7 +86,7 @@ public sealed interface Message {
             implements Message {
         public AppendEntries {
             if (!entries.isEmpty()) {
-                previousCrc = entries.get(0).previousCrc();
+                previousCrc = entries.getFirst().previousCrc();
             }
         }
 
@@ -207,7 +207,7 @@ public sealed interface Message {
             implements Message {}
 
     /** Asks the target of a leadership transfer to start an election immediately (3.10). */
-    record TimeoutNow(ReplicaId from, ReplicaId to, long term, HandoverCause cause)
+    record TimeoutNow(ReplicaId from, ReplicaId to, long term, TransferCause cause)
             implements Message {}
 
     /**

@@ -58,7 +58,7 @@ public record Write(
      */
     private static void overwrite(List<Entry> entries, List<Entry> later) {
         if (!later.isEmpty()) {
-            long from = later.get(0).index();
+            long from = later.getFirst().index();
             while (!entries.isEmpty() && entries.getLast().index() >= from) {
                 entries.removeLast();
             }

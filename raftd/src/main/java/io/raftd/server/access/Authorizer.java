@@ -70,7 +70,7 @@ public final class Authorizer {
     /** The copy counts once it is {@link Accounts#restrictedAt} this revision or a later one. */
     private long expected;
 
-    private LongConsumer saveExpected = revision -> {};
+    private LongConsumer saveExpected = _ -> {};
 
     /** Receives a decision. {@code denial} is null if the caller may go on. */
     public interface Decision {
@@ -320,7 +320,7 @@ public final class Authorizer {
         choosingKey = inbox.offer(new Input.Propose(CommandCodec.encode(proposal), reply));
     }
 
-    /** Waits for a condition. Its time starts with the next turn, and anew as the node replays. */
+    /** Waits for a condition. Its time starts with the next turn, and again as the node replays. */
     private final class Wait {
         private final long committed = node.get().log().commitIndex();
         private long applied = -1;

@@ -78,9 +78,9 @@ public final class ArchiveRequests {
                     "old files are deleted, because the archive is on another file system",
                     "put log, snapshots and archive on one file system, or set --keep-log 0"));
         }
-        if (now != null && now.lacksRoom() && (before == null || !before.lacksRoom())) {
+        if (now != null && now.lacksSpace() && (before == null || !before.lacksSpace())) {
             log.warn(Advice.join(
-                    "the archive has space for " + Phrases.size(now.roomBytes())
+                    "the archive has space for " + Phrases.size(now.spaceBytes())
                             + ", too little to reach back " + Phrases.duration(now.wantedMs()),
                     (now.diskLimits() ? "free disk space" : "raise --keep-log-size")
                             + ", or lower --keep-log"));
@@ -149,11 +149,11 @@ public final class ArchiveRequests {
     }
 
     private ClientResponse list(boolean withRuns, long committed) throws IOException {
-        Archive.Reach reach = archive.reach(committed);
+        Archive.Retained retained = archive.retained(committed);
         ArchiveListed.Builder listed = ArchiveListed.newBuilder()
-                .setFirstIndex(reach.firstIndex())
-                .setLastIndex(reach.lastIndex());
-        for (Archive.Base base : reach.bases()) {
+                .setFirstIndex(retained.firstIndex())
+                .setLastIndex(retained.lastIndex());
+        for (Archive.Base base : retained.bases()) {
             listed.addBasesBuilder()
                     .setIndex(base.index())
                     .setTerm(base.term())
@@ -161,7 +161,7 @@ public final class ArchiveRequests {
                     .setWallTimeMs(base.wallTimeMs());
         }
         if (withRuns) {
-            for (Archive.ClockRun run : archive.clockRuns(reach)) {
+            for (Archive.ClockRun run : archive.clockRuns(retained)) {
                 listed.addClockRunsBuilder()
                         .setFirstIndex(run.firstIndex())
                         .setLastIndex(run.lastIndex())

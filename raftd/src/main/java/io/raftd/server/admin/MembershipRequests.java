@@ -56,7 +56,8 @@ public final class MembershipRequests {
      * configuration. The request is refused if this node knows of a leader. In that case, the
      * operator can update the address through a normal membership change instead.
      */
-    public static ClientResponse moved(MemberInfo wire, NodeStatus now, PeerAddresses addresses) {
+    public static ClientResponse moved(
+            MemberInfo wire, NodeStatus now, AddressOverrides addresses) {
         ReplicaId replica = new ReplicaId(NodeId.parse(wire.getNode()), Uuids.uuid(wire.getDisk()));
         String address = address(wire.getAddress());
         ReplicaId leader = now.leader();

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The output side of one client connection. It counts the bytes that wait to be sent, and holds the
- * connection's reads and watches back while there is no room for their answers.
+ * connection's reads and watches back while there is no space for their answers.
  */
 public final class ClientOutput {
     /** Reads wait while this many bytes are unsent, and watches at a quarter of it. */
@@ -28,7 +28,7 @@ public final class ClientOutput {
 
     private final MemorySemaphore memory;
     private final Map<Long, Reader> held = new LinkedHashMap<>();
-    private Runnable onRoom = () -> {};
+    private Runnable onSpace = () -> {};
     private long unsent;
     private int building;
     private boolean awaitsMemory;
@@ -40,8 +40,8 @@ public final class ClientOutput {
         pages = scheduler.lane();
     }
 
-    public void onRoom(Runnable listener) {
-        onRoom = listener;
+    public void onSpace(Runnable listener) {
+        onSpace = listener;
     }
 
     public long unsent() {
@@ -63,14 +63,14 @@ public final class ClientOutput {
 
     private void resume() {
         reads.resume();
-        onRoom.run();
+        onSpace.run();
     }
 
     /**
      * Returns whether a watch may send a page. When other clients have used up the memory, a client
      * that has read everything still gets its pages, one at a time.
      */
-    public boolean hasRoomToStream() {
+    public boolean hasSpaceToStream() {
         if (unsent >= MAX_UNSENT / 4 || building > 0) {
             return false;
         }
@@ -92,8 +92,8 @@ public final class ClientOutput {
         building++;
         memory.await(
                 bytes,
-                () -> pages.submit(quota -> {
-                    if (job.run(quota)) {
+                () -> pages.submit(budget -> {
+                    if (job.run(budget)) {
                         return true;
                     }
                     building--;
@@ -109,7 +109,7 @@ public final class ClientOutput {
             reader.close();
         } else {
             reader.keepOnly(revision);
-            reader.handOver(loss -> held.remove(revision));
+            reader.handOver(_ -> held.remove(revision));
         }
     }
 

@@ -245,8 +245,7 @@ public final class ClientRequest<T> implements Reply<T> {
             clearance.authorizer.confirm(
                     clearance.caller,
                     clearance.request,
-                    (caller, denial) ->
-                            end(denial == null ? response : ClientResponse.denied(denial)),
+                    (_, denial) -> end(denial == null ? response : ClientResponse.denied(denial)),
                     () -> end(ClientResponse.BEHIND));
         }
     }

@@ -39,7 +39,7 @@ public record ClientResponse(Response.Builder header, ByteString encoded, byte[]
     private static final int DEFAULT_PAGE_BYTES = 256 << 10;
     private static final int MAX_PAGE_BYTES = 1 << 20;
 
-    public static final ClientResponse NO_ROOM =
+    public static final ClientResponse NO_SPACE =
             failed(ErrorCode.BUSY, "too many answers are waiting for clients to read them");
 
     public static final ClientResponse TOO_LATE =
@@ -292,7 +292,7 @@ public record ClientResponse(Response.Builder header, ByteString encoded, byte[]
         }
         Response.Builder header = Response.newBuilder();
         header.getLogRecordsBuilder()
-                .setFirstIndex(entries.get(0).index())
+                .setFirstIndex(entries.getFirst().index())
                 .setLastIndex(entries.getLast().index())
                 .setCommitIndex(commit);
         return new ClientResponse(header, body.array());

@@ -7,9 +7,9 @@ import io.raftd.protocol.wire.JournalEvent.Texts;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ElectionResult;
 import io.raftd.raft.model.Event;
-import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.TransferCause;
 import io.raftd.raft.model.VoteReason;
 import java.util.List;
 import java.util.Locale;
@@ -129,13 +129,13 @@ final class EventFields {
                 new EventFields(EventType.QUORUM_LOST, e.term()).put("silent", names(e.silent()));
             case Event.QuorumRegained e ->
                 new EventFields(EventType.QUORUM_REGAINED, e.term()).put("lostMs", e.lostMs());
-            case Event.HandoverBegun e ->
+            case Event.LeadershipTransferBegun e ->
                 new EventFields(EventType.TRANSFER_STARTED, e.term())
                         .put("target", e.target())
                         .put("diskStalled", e.diskStalled())
                         .put("diskFull", e.diskFull())
-                        .put("priority", e.cause() == HandoverCause.PRIORITY);
-            case Event.HandoverFailed e ->
+                        .put("priority", e.cause() == TransferCause.PRIORITY);
+            case Event.LeadershipTransferFailed e ->
                 new EventFields(EventType.TRANSFER_FAILED, e.term()).put("target", e.target());
             default -> storage(source);
         };

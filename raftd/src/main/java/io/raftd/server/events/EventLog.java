@@ -3,7 +3,7 @@ package io.raftd.server.events;
 import io.raftd.names.AutopilotAction;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Event;
-import io.raftd.raft.model.HandoverCause;
+import io.raftd.raft.model.TransferCause;
 import io.raftd.text.Advice;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -45,13 +45,13 @@ public final class EventLog implements Consumer<Event> {
                 line.addKeyValue("leader", e.leader()).log("leader changed");
             case Event.QuorumLost e ->
                 line.addKeyValue("silent", e.silent()).log("this leader lost its quorum");
-            case Event.HandoverBegun e ->
+            case Event.LeadershipTransferBegun e ->
                 line.addKeyValue("target", e.target())
                         .log(
-                                e.cause() == HandoverCause.PRIORITY
+                                e.cause() == TransferCause.PRIORITY
                                         ? "handing leadership over to a node of higher priority"
                                         : "handing leadership over");
-            case Event.HandoverFailed e ->
+            case Event.LeadershipTransferFailed e ->
                 line.addKeyValue("target", e.target())
                         .log("handover failed; this node still leads");
             case Event.LogTruncated e ->

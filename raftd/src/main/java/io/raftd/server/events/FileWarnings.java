@@ -46,7 +46,7 @@ public final class FileWarnings implements LostFiles.Listener {
     @Override
     public void setAside(List<String> strays) {
         warn(
-                "another program has left " + strays.get(0)
+                "another program has left " + strays.getFirst()
                         + (strays.size() > 1 ? " and more" : ""),
                 "set aside, because a start would refuse that",
                 keepAway);

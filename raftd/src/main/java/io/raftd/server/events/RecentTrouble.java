@@ -93,7 +93,7 @@ public final class RecentTrouble {
                         && entry.incident.getNode().equals(incident.getNode()))
                 .toList();
         if (alike.size() >= MAX_ALIKE) {
-            entries.remove(alike.get(0));
+            entries.remove(alike.getFirst());
         }
         entries.add(new Entry(timeMs, incident.build()));
     }

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 public final class SelfReport {
     /** For a node that is not a process of its own, as in the simulator. */
     public static final SelfReport EMPTY =
-            new SelfReport(List::of, List::of, read -> MessagesPage.getDefaultInstance());
+            new SelfReport(List::of, List::of, _ -> MessagesPage.getDefaultInstance());
 
     private final Supplier<List<SettingInfo>> settings;
     private final Supplier<List<String>> needsRestart;

@@ -1,7 +1,7 @@
 package io.raftd.server.store;
 
 import com.google.protobuf.ByteString;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.keys.KeyPath;
 import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.protocol.wire.Page;
@@ -43,13 +43,13 @@ public final class BranchPage extends PageAnswer {
 
     @Override
     @Nullable
-    ClientResponse fill(Quota quota) {
-        while (!quota.isUsedUp()) {
+    ClientResponse fill(WorkBudget budget) {
+        while (!budget.isUsedUp()) {
             if (found == null && !keys.isDone()) {
-                found = keys.next(quota);
+                found = keys.next(budget);
             } else if (found == null || visited == MAX_KEYS || bytes() > ScanPage.MAX_BYTES) {
                 return finish();
-            } else if (count(found, quota)) {
+            } else if (count(found, budget)) {
                 found = null;
             } else {
                 break;
@@ -59,13 +59,13 @@ public final class BranchPage extends PageAnswer {
     }
 
     /** Returns false if the key must be offered again in a later slice. */
-    private boolean count(KeyCursor cursor, Quota quota) {
+    private boolean count(KeyCursor cursor, WorkBudget budget) {
         byte[] key = cursor.key();
         int from = scan.getPrefix().size();
         int end = scan.getDetail() == Scan.Detail.TOTAL ? from : KeyPath.endOfPart(key, from);
-        quota.spend(key.length / 8);
+        budget.spend(key.length / 8);
         if (visited == 0 || !Arrays.equals(key, from, end, last, from, lastEnd)) {
-            if (!admit(BRANCH_BYTES + end - from, quota)) {
+            if (!admit(BRANCH_BYTES + end - from, budget)) {
                 return false;
             }
             endBranch();

@@ -1,7 +1,7 @@
 package io.raftd.server.store;
 
 import com.google.protobuf.ByteString;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Declined;
@@ -69,7 +69,7 @@ public final class HistoryPage extends PageAnswer {
 
     @Override
     @Nullable
-    ClientResponse fill(Quota quota) {
+    ClientResponse fill(WorkBudget budget) {
         reader.touch();
         StoreReader now = store.reader();
         if (revision < now.oldestRevision() && read.getFrom() == 0 && taken == 0) {
@@ -80,7 +80,7 @@ public final class HistoryPage extends PageAnswer {
             return compacted(now.oldestRevision());
         }
         ChangeCursor cursor = now.changes(revision, index, read.getPrevious() ? keys : null);
-        while (cursor.advance(quota) && cursor.revision() <= newest) {
+        while (cursor.advance(budget) && cursor.revision() <= newest) {
             revision = cursor.revision();
             index = cursor.index();
             if (index == 0 && (bytes() >= BYTES || examined >= EXAMINED)) {
@@ -89,7 +89,7 @@ public final class HistoryPage extends PageAnswer {
             if (read.getFragments() && (begun.size() >= FRAGMENT_BYTES || examined >= EXAMINED)) {
                 return endEarly();
             }
-            if (quota.isUsedUp()) {
+            if (budget.isUsedUp()) {
                 return null;
             }
             if (cursor.isIn(keys)) {
@@ -99,7 +99,7 @@ public final class HistoryPage extends PageAnswer {
                         || read.getFragments() && taken > 0 && taken == read.getLimit()) {
                     return endEarly();
                 }
-                if (!admit(size, quota)) {
+                if (!admit(size, budget)) {
                     return null;
                 }
                 ChangePage.Builder one = ResultEncoder.changes(List.of(change), read.getPrevious());
@@ -108,7 +108,7 @@ public final class HistoryPage extends PageAnswer {
                 taken++;
             }
             examined += 1 + cursor.bytes() / EXAMINED_BYTES;
-            quota.spend(Quota.KEY / 4);
+            budget.spend(WorkBudget.KEY / 4);
             index++;
             if (cursor.endsRevision()) {
                 complete = complete.concat(begun);

@@ -3,7 +3,7 @@ package io.raftd.server.store;
 import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 
 import com.google.protobuf.ByteString;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.kv.command.QueryResult.LeaseInfo;
 import io.raftd.kv.command.TransactionResult;
 import io.raftd.kv.mvcc.LeaseView;
@@ -49,15 +49,15 @@ final class LeasePage extends PageAnswer {
 
     @Override
     @Nullable
-    ClientResponse fill(Quota quota) {
+    ClientResponse fill(WorkBudget budget) {
         reader.touch();
         ByteString slice = ByteString.EMPTY;
         boolean more = false;
         while (!more
-                && skipHidden(quota)
+                && skipHidden(budget)
                 && lease != null
-                && addKeys(lease, quota)
-                && admit((long) LEASE_BYTES + visibleOwner(lease).size(), quota)) {
+                && addKeys(lease, budget)
+                && admit((long) LEASE_BYTES + visibleOwner(lease).size(), budget)) {
             ByteString start = LeaseList.Entry.newBuilder()
                     .setId(lease.id())
                     .setTtlMs(lease.ttlMs())
@@ -85,26 +85,26 @@ final class LeasePage extends PageAnswer {
         return ClientResponse.encoded(Response.LEASES_FIELD_NUMBER, encoded.concat(rest));
     }
 
-    /** Moves on to a lease that the caller may list. Returns false if the quota is used up. */
-    private boolean skipHidden(Quota quota) {
-        while (!quota.isUsedUp()
+    /** Moves on to a lease that the caller may list. Returns false if the budget is used up. */
+    private boolean skipHidden(WorkBudget budget) {
+        while (!budget.isUsedUp()
                 && read.getId() == 0
                 && lease != null
                 && !sight.lists(leases, lease.id())) {
-            quota.spend(Quota.KEY);
+            budget.spend(WorkBudget.KEY);
             lease = leases.after(lease.id(), clusterTimeMs);
         }
-        return !quota.isUsedUp();
+        return !budget.isUsedUp();
     }
 
     /** Adds keys of a lease. Returns whether it has no more, or the page is full. */
-    private boolean addKeys(LeaseInfo of, Quota quota) {
+    private boolean addKeys(LeaseInfo of, WorkBudget budget) {
         LeaseList.Entry.Builder slice = LeaseList.Entry.newBuilder();
         byte[] next = nextKey(of);
-        for (; next != null && !isFull() && !quota.isUsedUp(); next = nextKey(of)) {
-            quota.spend(Quota.KEY);
+        for (; next != null && !isFull() && !budget.isUsedUp(); next = nextKey(of)) {
+            budget.spend(WorkBudget.KEY);
             if (sight.shows(next)) {
-                if (!admit((long) next.length + Integer.BYTES, quota)) {
+                if (!admit((long) next.length + Integer.BYTES, budget)) {
                     break;
                 }
                 slice.addKeys(unsafeWrap(next));

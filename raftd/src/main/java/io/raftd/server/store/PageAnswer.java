@@ -1,7 +1,7 @@
 package io.raftd.server.store;
 
 import io.raftd.capacity.work.Job;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.read.Reader;
 import io.raftd.read.Readers;
@@ -46,10 +46,10 @@ public abstract class PageAnswer implements Job {
     }
 
     /**
-     * Continues the page. Returns the response, or null if the quota is used up or {@link #admit}
+     * Continues the page. Returns the response, or null if the budget is used up or {@link #admit}
      * has refused an item.
      */
-    abstract @Nullable ClientResponse fill(Quota quota);
+    abstract @Nullable ClientResponse fill(WorkBudget budget);
 
     /** Returns the size of the items so far. */
     final long bytes() {
@@ -57,11 +57,11 @@ public abstract class PageAnswer implements Job {
     }
 
     /** Counts an item. Returns false if the item must be offered again in a later slice. */
-    final boolean admit(long size, Quota quota) {
+    final boolean admit(long size, WorkBudget budget) {
         needsMemory = !hasMemory && bytes + size > SMALL_BYTES;
         if (!needsMemory) {
             bytes += size;
-            quota.spend(Quota.KEY + size);
+            budget.spend(WorkBudget.KEY + size);
         }
         return !needsMemory;
     }
@@ -72,13 +72,13 @@ public abstract class PageAnswer implements Job {
     }
 
     @Override
-    public final boolean run(Quota quota) {
+    public final boolean run(WorkBudget budget) {
         if (reader.isClosed()) {
             return false;
         }
         context.request.advance();
         ClientResponse response =
-                context.request.isAnswered() ? ClientResponse.TOO_LATE : fill(quota);
+                context.request.isAnswered() ? ClientResponse.TOO_LATE : fill(budget);
         if (response != null) {
             if (holdRevision == 0) {
                 reader.close();

@@ -102,14 +102,14 @@ public final class RestoreRequests {
      */
     public static @Nullable Advice excess(io.raftd.protocol.wire.Restore wire, StateSize now) {
         long bytes = (wire.hasBeginImport() ? wire.getBeginImport() : wire.getBegin()).getBytes();
-        long room = Math.max(0, Math.min(now.maxBytes(), 2 * now.twiceBytes() - now.bytes()));
-        if (bytes <= room) {
+        long space = Math.max(0, Math.min(now.maxBytes(), 2 * now.twiceBytes() - now.bytes()));
+        if (bytes <= space) {
             return null;
         }
         long heapMiB = (MemoryPlan.heapFor(Math.max(bytes, (bytes + now.bytes()) / 2)) >> 20) + 1;
         return Advice.of(
                 "the restore needs " + Phrases.size(bytes) + " of memory, but only "
-                        + Phrases.size(room) + " is free",
+                        + Phrases.size(space) + " is free",
                 "restart all nodes with RAFTD_JAVA_OPTS=-Xmx" + heapMiB + "m",
                 "raise --max-state too, if it is set");
     }
@@ -125,7 +125,7 @@ public final class RestoreRequests {
             Supplier<NodeStatus> node) {
         boolean whole = request.getRestore().hasCommit();
         if (!whole && !request.hasRestoring()) {
-            return answer -> {};
+            return _ -> {};
         }
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("scope", whole ? "all" : "prefix");

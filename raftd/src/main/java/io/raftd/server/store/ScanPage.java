@@ -3,7 +3,7 @@ package io.raftd.server.store;
 import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 
 import com.google.protobuf.ByteString;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.mvcc.KeyCursor;
@@ -56,15 +56,15 @@ public final class ScanPage extends PageAnswer {
 
     @Override
     @Nullable
-    ClientResponse fill(Quota quota) {
-        while (!quota.isUsedUp()) {
+    ClientResponse fill(WorkBudget budget) {
+        while (!budget.isUsedUp()) {
             if (!total.isDone()) {
-                page.setKeys(Objects.requireNonNullElse(total.next(quota), 0L));
+                page.setKeys(Objects.requireNonNullElse(total.next(budget), 0L));
             } else if (found == null && !keys.isDone()) {
-                found = keys.next(quota);
+                found = keys.next(budget);
             } else if (found == null || isFull(found)) {
                 return finish();
-            } else if (admit(size(found), quota)) {
+            } else if (admit(size(found), budget)) {
                 page.addItemsBuilder()
                         .setKey(unsafeWrap(found.key()))
                         .setValue(hasValues() ? unsafeWrap(found.item().value()) : ByteString.EMPTY)

@@ -96,8 +96,7 @@ public final class StoreServices {
     public Runnable retainHistory() {
         long from = store.reader().revision() + 1;
         retained.merge(from, 1, Integer::sum);
-        return () ->
-                retained.computeIfPresent(from, (same, calls) -> calls == 1 ? null : calls - 1);
+        return () -> retained.computeIfPresent(from, (_, calls) -> calls == 1 ? null : calls - 1);
     }
 
     public Authorizer authorizer() {

@@ -1,7 +1,7 @@
 package io.raftd.server.store;
 
 import com.google.protobuf.ByteString;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.Transaction;
@@ -52,9 +52,9 @@ final class TxnPage extends PageAnswer {
 
     @Override
     @Nullable
-    ClientResponse fill(Quota quota) {
+    ClientResponse fill(WorkBudget budget) {
         if (reads == null) {
-            if (!comparisons.advance(quota)) {
+            if (!comparisons.advance(budget)) {
                 return null;
             }
             TxnSources sources = new TxnSources(transaction, comparisons.outcome());
@@ -69,13 +69,13 @@ final class TxnPage extends PageAnswer {
             }
         }
         for (; finished < reads.size(); finished++) {
-            if (!reads.get(finished).advance(quota)) {
+            if (!reads.get(finished).advance(budget)) {
                 return null;
             }
         }
         TxnResult outcome = comparisons.outcome();
-        if (holds && reads.get(0).more) {
-            long revision = reads.get(0).range.revision();
+        if (holds && reads.getFirst().more) {
+            long revision = reads.getFirst().range.revision();
             hold(revision == 0 ? outcome.getRevision() : revision);
         }
         return ClientResponse.encoded(Response.TXN_FIELD_NUMBER, encode(outcome, reads.iterator()));
@@ -116,9 +116,9 @@ final class TxnPage extends PageAnswer {
             this.source = source;
         }
 
-        boolean advance(Quota quota) {
+        boolean advance(WorkBudget budget) {
             TxnResult.OpResult.Builder slice = TxnResult.OpResult.newBuilder();
-            boolean done = list(slice, quota) && count(quota);
+            boolean done = list(slice, budget) && count(budget);
             if (done) {
                 slice.setCount(count).setMore(more);
             }
@@ -126,17 +126,17 @@ final class TxnPage extends PageAnswer {
             return done;
         }
 
-        private boolean list(TxnResult.OpResult.Builder slice, Quota quota) {
-            while (!listed && !quota.isUsedUp()) {
+        private boolean list(TxnResult.OpResult.Builder slice, WorkBudget budget) {
+            while (!listed && !budget.isUsedUp()) {
                 keys = keys == null ? source.keys() : keys;
-                found = found == null ? keys.next(quota) : found;
+                found = found == null ? keys.next(budget) : found;
                 if (found == null) {
                     listed = keys.isDone();
                 } else if (range.detail() == TransactionOp.Detail.NONE || isFull()) {
                     more = range.detail() != TransactionOp.Detail.NONE;
                     count = added + 1;
                     listed = true;
-                } else if (add(found, slice, quota)) {
+                } else if (add(found, slice, budget)) {
                     found = null;
                     count = ++added;
                 } else {
@@ -156,9 +156,9 @@ final class TxnPage extends PageAnswer {
                     || bytes() >= TransactionResult.MAX_BYTES;
         }
 
-        private boolean add(KeyCursor key, TxnResult.OpResult.Builder slice, Quota quota) {
+        private boolean add(KeyCursor key, TxnResult.OpResult.Builder slice, WorkBudget budget) {
             boolean values = range.detail() == TransactionOp.Detail.FULL;
-            if (!admit(Item.bytes(key.keyLength(), values ? key.valueLength() : 0), quota)) {
+            if (!admit(Item.bytes(key.keyLength(), values ? key.valueLength() : 0), budget)) {
                 return false;
             }
             KeyValue.Builder item = ResultEncoder.item(values ? key.item() : key.item(0));
@@ -167,13 +167,13 @@ final class TxnPage extends PageAnswer {
         }
 
         /** Counts the keys that were not listed, if there are any and the client has asked. */
-        private boolean count(Quota quota) {
+        private boolean count(WorkBudget budget) {
             if (!range.count() || count == added) {
                 return true;
             }
             counting = counting == null ? source.count() : counting;
-            while (!counting.isDone() && !quota.isUsedUp()) {
-                count = Objects.requireNonNullElse(counting.next(quota), count);
+            while (!counting.isDone() && !budget.isUsedUp()) {
+                count = Objects.requireNonNullElse(counting.next(budget), count);
             }
             return counting.isDone();
         }

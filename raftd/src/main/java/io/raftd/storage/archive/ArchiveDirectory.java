@@ -39,7 +39,7 @@ public final class ArchiveDirectory implements Archive {
     private final DataFiles directory;
     private final Retention retention;
     private final DiskSurvey survey;
-    private final BooleanSupplier lacksRoom;
+    private final BooleanSupplier lacksSpace;
     private final SegmentReader segments = new SegmentReader();
     private final InventoryReader inventories = new InventoryReader(segments);
 
@@ -69,34 +69,34 @@ public final class ArchiveDirectory implements Archive {
     /**
      * Uses a directory that the caller keeps open.
      *
-     * @param lacksRoom says whether the node has just failed to write for want of space
+     * @param lacksSpace says whether the node has just failed to write for want of space
      */
     public ArchiveDirectory(
             DataFiles directory,
             Retention retention,
             DiskSurvey survey,
-            BooleanSupplier lacksRoom) {
+            BooleanSupplier lacksSpace) {
         this.survey = survey;
         this.directory = directory;
         this.retention = retention;
-        this.lacksRoom = lacksRoom;
+        this.lacksSpace = lacksSpace;
     }
 
     @Override
-    public Reach reach(long committed) throws IOException {
+    public Retained retained(long committed) throws IOException {
         return with((files, found) -> {
             List<StateFile> states = found.snapshots();
             if (states.isEmpty()) {
-                return new Reach(List.of(), committed + 1, committed);
+                return new Retained(List.of(), committed + 1, committed);
             }
             StateFile newest = states.getLast();
             long lastIndex = Math.max(committed, newest.index());
             return leadsTo(newest, files, found)
-                    ? new Reach(
+                    ? new Retained(
                             states.stream().map(StateFile::base).toList(),
-                            found.segments().get(0).firstIndex(),
+                            found.segments().getFirst().firstIndex(),
                             lastIndex)
-                    : new Reach(List.of(newest.base()), newest.index() + 1, lastIndex);
+                    : new Retained(List.of(newest.base()), newest.index() + 1, lastIndex);
         });
     }
 
@@ -108,11 +108,14 @@ public final class ArchiveDirectory implements Archive {
         if (state.index() == 0) {
             return true;
         }
-        if (found.segments().isEmpty() || found.segments().get(0).firstIndex() > state.index()) {
+        if (found.segments().isEmpty()
+                || found.segments().getFirst().firstIndex() > state.index()) {
             return false;
         }
         try {
-            return read(files, found, state.index(), state.index(), 0).get(0).crc()
+            return read(files, found, state.index(), state.index(), 0)
+                            .getFirst()
+                            .crc()
                     == state.chain();
         } catch (StorageFailure e) {
             if (e.kind() != StorageFailure.Kind.CORRUPT) {
@@ -170,19 +173,19 @@ public final class ArchiveDirectory implements Archive {
     }
 
     @Override
-    public List<ClockRun> clockRuns(Reach reach) throws IOException {
-        runs.dropBefore(reach.firstIndex());
-        nextToScan = Math.max(nextToScan, reach.firstIndex());
+    public List<ClockRun> clockRuns(Retained retained) throws IOException {
+        runs.dropBefore(retained.firstIndex());
+        nextToScan = Math.max(nextToScan, retained.firstIndex());
         return with((files, found) -> {
-            for (long bytes = 0; bytes < SCAN_BYTES && canScan(reach); ) {
-                bytes += scanPage(files, found, reach.lastIndex());
+            for (long bytes = 0; bytes < SCAN_BYTES && canScan(retained); ) {
+                bytes += scanPage(files, found, retained.lastIndex());
             }
             return runs.toList();
         });
     }
 
-    private boolean canScan(Reach reach) {
-        return nextToScan <= reach.lastIndex() && runs.toList().size() < MAX_RUNS;
+    private boolean canScan(Retained retained) {
+        return nextToScan <= retained.lastIndex() && runs.toList().size() < MAX_RUNS;
     }
 
     /** Returns how many bytes it has read. */
@@ -208,7 +211,7 @@ public final class ArchiveDirectory implements Archive {
     public void prune(long wallTimeMs) throws IOException {
         DiskPlan disk = survey.measure(directory).archive();
         // A failed write overrules the plan, because a quota does not show in the free space.
-        long spare = lacksRoom.getAsBoolean() ? 0 : disk.archiveLimit();
+        long spare = lacksSpace.getAsBoolean() ? 0 : disk.archiveLimit();
         Set<Long> pinned = pins.at(wallTimeMs);
         listed = Inventory.EMPTY;
         try {

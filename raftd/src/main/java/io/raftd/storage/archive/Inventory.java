@@ -42,7 +42,7 @@ record Inventory(List<LogFile> segments, List<StateFile> snapshots, List<String>
     Optional<StateFile> baseOf(long index) {
         return snapshots.stream()
                 .filter(state -> state.index() < index)
-                .reduce((older, newer) -> newer);
+                .reduce((_, newer) -> newer);
     }
 
     /** Returns the size of the archived segments that end in {@code (after, upTo]}. */
@@ -71,6 +71,6 @@ record Inventory(List<LogFile> segments, List<StateFile> snapshots, List<String>
                 .sum();
         return some.isEmpty()
                 ? 0
-                : stateBytes + archivedLogBytes(some.get(0).index(), Long.MAX_VALUE);
+                : stateBytes + archivedLogBytes(some.getFirst().index(), Long.MAX_VALUE);
     }
 }

@@ -55,11 +55,12 @@ final class InventoryReader {
         knownSnapshots.keySet().retainAll(new HashSet<>(names));
         List<String> useless = new ArrayList<>();
         List<LogFile> segments = segments(files, names, useless);
-        long firstIndex = segments.isEmpty() ? Long.MAX_VALUE : segments.get(0).firstIndex();
+        long firstIndex =
+                segments.isEmpty() ? Long.MAX_VALUE : segments.getFirst().firstIndex();
         long oldestBase = oldestBase(names, firstIndex, useless);
         List<StateFile> snapshots = new ArrayList<>();
         if (firstIndex == 1) {
-            addEmptyState(files, segments.get(0), snapshots);
+            addEmptyState(files, segments.getFirst(), snapshots);
         }
         for (String file : names) {
             if (!file.startsWith(DirectoryLayout.LOG)
@@ -158,7 +159,8 @@ final class InventoryReader {
     private void addEmptyState(DataFiles files, LogFile first, List<StateFile> to) {
         try {
             to.add(knownSnapshots.computeIfAbsent(first.file(), file -> {
-                long timeMs = segmentReader.read(files, file, 1, 1, 0).get(0).wallTimeMs();
+                long timeMs =
+                        segmentReader.read(files, file, 1, 1, 0).getFirst().wallTimeMs();
                 return new StateFile("", new Archive.Base(0, 0, 0, timeMs), 0, false);
             }));
         } catch (StorageFailure e) {

@@ -23,15 +23,15 @@ public record Retention(Duration time, long maxBytes) {
      */
     private static final int STEPS = 4;
 
-    /** Without a configured limit: the room for the log, beside a snapshot for each step. */
+    /** Without a configured limit: the space for the log, beside a snapshot for each step. */
     private static final long LOG_BYTES = 8L << 30;
 
     /**
      * What to do with the files.
      *
      * @param expired the archived files to delete. No prefix of the list leaves a gap.
-     * @param shortened whether the reach is below the time because files had to go for room, now or
-     *     earlier
+     * @param shortened whether the retention is below the time because files had to go for space,
+     *     now or earlier
      */
     record Plan(List<String> expired, boolean shortened, Archive.Usage usage) {}
 
@@ -54,18 +54,18 @@ public record Retention(Duration time, long maxBytes) {
         List<StateFile> all = files.snapshots();
         long newestBytes = all.isEmpty() ? 0 : all.getLast().base().bytes();
         long spare = isOn() ? now.spareBytes : 0;
-        long room = Math.min(limit(newestBytes, now.shareBytes), spare);
+        long space = Math.min(limit(newestBytes, now.shareBytes), spare);
 
-        List<StateFile> kept = spaced(files, room);
+        List<StateFile> kept = spaced(files, space);
         while (kept.size() > 1 && now.nowMs - kept.get(1).timeMs() >= time.toMillis()) {
             kept.remove(0);
         }
-        boolean cut = fit(files, kept, room);
+        boolean cut = fit(files, kept, space);
         StateFile oldest = kept.isEmpty() ? null : kept.get(0);
-        long reachMs = oldest == null ? 0 : Math.max(0, now.nowMs - oldest.timeMs());
-        boolean shortened = (cut || now.shortened) && reachMs < time.toMillis();
+        long retentionMs = oldest == null ? 0 : Math.max(0, now.nowMs - oldest.timeMs());
+        boolean shortened = (cut || now.shortened) && retentionMs < time.toMillis();
         boolean tooLarge =
-                isOn() && oldest != null && newestBytes > 0 && files.replayBytes(oldest) > room;
+                isOn() && oldest != null && newestBytes > 0 && files.replayBytes(oldest) > space;
 
         List<StateFile> withPinned = all.stream()
                 .filter(state -> kept.contains(state) || now.pinned.contains(state.index()))
@@ -76,11 +76,11 @@ public record Retention(Duration time, long maxBytes) {
                 shortened,
                 new Archive.Usage(
                         oldest == null ? 0 : oldest.index(),
-                        reachMs,
+                        retentionMs,
                         time.toMillis(),
                         files.archivedBytes(staying),
-                        room,
-                        room == spare || maxBytes == 0 && room == now.shareBytes,
+                        space,
+                        space == spare || maxBytes == 0 && space == now.shareBytes,
                         shortened || tooLarge,
                         false));
     }
@@ -90,14 +90,14 @@ public record Retention(Duration time, long maxBytes) {
     }
 
     /** Returns the snapshots without the archived ones that follow another too closely. */
-    private List<StateFile> spaced(Inventory files, long room) {
+    private List<StateFile> spaced(Inventory files, long space) {
         List<StateFile> spaced = new ArrayList<>();
         StateFile last = null;
         for (StateFile next : files.snapshots()) {
             if (last == null
                     || !next.archived()
                     || next.timeMs() - last.timeMs() >= time.toMillis() / STEPS
-                    || files.archivedLogBytes(last.index(), next.index()) >= room / STEPS) {
+                    || files.archivedLogBytes(last.index(), next.index()) >= space / STEPS) {
                 spaced.add(next);
                 last = next;
             }
@@ -105,11 +105,11 @@ public record Retention(Duration time, long maxBytes) {
         return spaced;
     }
 
-    /** Removes snapshots until the rest fits, and returns whether that has cost reach. */
-    private static boolean fit(Inventory files, List<StateFile> kept, long room) {
+    /** Removes snapshots until the rest fits, and returns whether that has cost retention. */
+    private static boolean fit(Inventory files, List<StateFile> kept, long space) {
         boolean cut = false;
-        while (files.archivedBytes(kept) > room) {
-            int next = firstToGo(files, kept, room);
+        while (files.archivedBytes(kept) > space) {
+            int next = firstToGo(files, kept, space);
             kept.remove(next);
             cut |= next == 0;
         }
@@ -117,12 +117,13 @@ public record Retention(Duration time, long maxBytes) {
     }
 
     /**
-     * An intermediate snapshot adds no reach, so it goes before the oldest. The newest goes first,
-     * which lets the others grow old enough to take over. But one that is smaller than the log
-     * before it stays as a step, since dropping it would soon cost the whole reach for little room.
+     * An intermediate snapshot adds no retention, so it goes before the oldest. The newest goes
+     * first, which lets the others grow old enough to take over. But one that is smaller than the
+     * log before it stays as a step, since dropping it would soon cost the whole retention for
+     * little space.
      */
-    private static int firstToGo(Inventory files, List<StateFile> kept, long room) {
-        if (files.archivedBytes(kept.subList(0, 1)) <= room) {
+    private static int firstToGo(Inventory files, List<StateFile> kept, long space) {
+        if (files.archivedBytes(kept.subList(0, 1)) <= space) {
             for (int i = kept.size() - 1; i > 0; i--) {
                 StateFile state = kept.get(i);
                 long logBytes = files.archivedLogBytes(kept.get(i - 1).index(), state.index());
@@ -135,7 +136,7 @@ public record Retention(Duration time, long maxBytes) {
     }
 
     private static List<String> expired(Inventory files, List<StateFile> kept) {
-        long oldest = kept.isEmpty() ? Long.MAX_VALUE : kept.get(0).index();
+        long oldest = kept.isEmpty() ? Long.MAX_VALUE : kept.getFirst().index();
         List<String> expired = new ArrayList<>(files.useless());
         files.snapshots().stream()
                 .filter(state -> state.archived() && !kept.contains(state))

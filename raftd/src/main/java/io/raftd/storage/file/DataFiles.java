@@ -137,7 +137,7 @@ public interface DataFiles extends Closeable {
     default void needsMoreSpace() {}
 
     /** Returns whether existing bytes of the log can still be overwritten when its disk is full. */
-    default boolean reservesRoom() {
+    default boolean reservesSpace() {
         return true;
     }
 

@@ -67,7 +67,7 @@ public final class DiskFiles implements DataFiles {
     private volatile boolean noted;
     private final LongConsumer fsynced;
     private AtomicLong bytesRead = new AtomicLong();
-    private LongConsumer onRead = bytes -> {};
+    private LongConsumer onRead = _ -> {};
     private AtomicBoolean fenced = new AtomicBoolean();
     private HiddenQuota quota;
     private AtomicLong fsyncDelayMs = new AtomicLong();
@@ -126,7 +126,7 @@ public final class DiskFiles implements DataFiles {
 
     /** Opens the existing directory of a stopped node read-only. Creates and changes nothing. */
     public static DiskFiles openToRead(Path directory) throws IOException {
-        return open(directory, true, nanos -> {});
+        return open(directory, true, _ -> {});
     }
 
     /**
@@ -135,7 +135,7 @@ public final class DiskFiles implements DataFiles {
      */
     public static DiskFiles openUnlocked(Path directory) throws IOException {
         Path root = directory.toRealPath();
-        return new DiskFiles(root, new Volumes(root), true, true, null, nanos -> {});
+        return new DiskFiles(root, new Volumes(root), true, true, null, _ -> {});
     }
 
     private static DiskFiles open(Path directory, boolean readOnly, LongConsumer fsynced)
@@ -439,7 +439,7 @@ public final class DiskFiles implements DataFiles {
     }
 
     @Override
-    public boolean reservesRoom() {
+    public boolean reservesSpace() {
         return FileSystemRisk.overwritesInPlace(
                 volumes.of(DirectoryLayout.LOG).store().type());
     }
@@ -447,7 +447,7 @@ public final class DiskFiles implements DataFiles {
     /** The returned instance does not report the duration of its fsyncs. */
     @Override
     public DataFiles forAnotherThread() {
-        DiskFiles other = new DiskFiles(root, volumes, readOnly, true, null, nanos -> {});
+        DiskFiles other = new DiskFiles(root, volumes, readOnly, true, null, _ -> {});
         other.bytesRead = bytesRead;
         other.fenced = fenced;
         other.quota = quota;

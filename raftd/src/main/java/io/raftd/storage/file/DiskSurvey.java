@@ -76,7 +76,7 @@ public final class DiskSurvey {
 
     /**
      * Makes new plans. A file that is archived or deleted meanwhile may count twice, because
-     * missing it would make the room look too small, and so cost files.
+     * missing it would make the space look too small, and so cost files.
      */
     public DiskPlans measure(DataFiles directory) throws IOException {
         try (DataFiles files = directory.forAnotherThread()) {
@@ -96,7 +96,7 @@ public final class DiskSurvey {
         }
     }
 
-    /** One look at all files. What is gone or inaccessible is no room that the node could use. */
+    /** One look at all files. What is gone or inaccessible is no space that the node could use. */
     private final class Pass {
         private final DataFiles files;
         private final Map<String, Long> found = new HashMap<>();

@@ -230,8 +230,8 @@ public final class FailStopFiles implements AutoCloseable {
         return look("check the free space of", "", () -> files.freeBytes(DirectoryLayout.LOG));
     }
 
-    public boolean reservesRoom() {
-        return files.reservesRoom();
+    public boolean reservesSpace() {
+        return files.reservesSpace();
     }
 
     /** Closes the files, even after a failure. */

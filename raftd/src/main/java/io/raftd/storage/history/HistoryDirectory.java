@@ -7,9 +7,9 @@ import io.raftd.node.port.DiskPlan;
 import io.raftd.node.port.HistoryFiles;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DirectoryLayout;
-import io.raftd.storage.file.DiskRoom;
 import io.raftd.storage.file.FileInput;
 import io.raftd.storage.file.FileOutput;
+import io.raftd.storage.file.SpaceReservations;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -70,8 +70,8 @@ public final class HistoryDirectory implements HistoryFiles {
     private Consumer<String> warnings = problem -> {
         throw new IllegalStateException(problem);
     };
-    private Executor flusher = job -> {};
-    private DiskRoom room = new DiskRoom(0);
+    private Executor flusher = _ -> {};
+    private SpaceReservations reservations = new SpaceReservations(0);
 
     /**
      * The position at which this node's own history ends. A history that is being received with a
@@ -152,8 +152,8 @@ public final class HistoryDirectory implements HistoryFiles {
      * that object, which refuses a write if it would take space that the Raft log needs. Call this
      * before the first write.
      */
-    public void yieldTo(DiskRoom log) {
-        room = log;
+    public void yieldTo(SpaceReservations log) {
+        reservations = log;
     }
 
     long startOfFile(long position) {
@@ -228,11 +228,11 @@ public final class HistoryDirectory implements HistoryFiles {
             for (long at = position; bytes.hasRemaining(); ) {
                 ByteBuffer part = step(at, bytes);
                 try {
-                    room.append(files, file(at), at % fileBytes, part);
+                    reservations.append(files, file(at), at % fileBytes, part);
                 } catch (NoSuchFileException first) {
                     files.createDirectory(DIRECTORY);
                     files.create(file(at));
-                    room.append(files, file(at), at % fileBytes, part);
+                    reservations.append(files, file(at), at % fileBytes, part);
                 }
                 bytes.position(bytes.position() + part.limit());
                 at += part.limit();
@@ -310,7 +310,8 @@ public final class HistoryDirectory implements HistoryFiles {
         try (DataFiles files = directory.forAnotherThread()) {
             String file = new Mark(snapshot, endOf(files, snapshot)).file();
             try {
-                index.writeTo(new FileOutput((at, bytes) -> room.append(files, file, at, bytes)));
+                index.writeTo(
+                        new FileOutput((at, bytes) -> reservations.append(files, file, at, bytes)));
                 files.fsync(file);
                 indexBytes = files.size(file);
             } catch (IOException e) {
@@ -373,7 +374,7 @@ public final class HistoryDirectory implements HistoryFiles {
             durable = end;
             indexBytes = end == 0 ? 0 : files.size(new Mark(index, end).file());
             List<Long> left = starts(files);
-            long first = left.isEmpty() ? end : left.get(0);
+            long first = left.isEmpty() ? end : left.getFirst();
             long bytes = 0;
             for (long start : left) {
                 bytes += Math.min(files.size(file(start)), end - start);
@@ -388,7 +389,7 @@ public final class HistoryDirectory implements HistoryFiles {
 
     @Override
     public Share share() throws IOException {
-        DiskPlan plan = room.survey().refresh(directory).history();
+        DiskPlan plan = reservations.survey().refresh(directory).history();
         return new Share(
                 usable(plan.historyLimit()),
                 usable(Math.max(0, plan.historyCapacity() - indexBytes)));
@@ -400,11 +401,11 @@ public final class HistoryDirectory implements HistoryFiles {
      * free space, they may exceed that limit by the space for older changes that are kept only
      * because newer changes refer to them.
      */
-    boolean hasRoomFor(long bytes) throws IOException {
-        DiskPlan plan = room.survey().refresh(directory).history();
-        boolean roomy = plan.freeBytes() > plan.spareBytes() + fileBytes;
-        long lenders = roomy ? DiskPlan.MAX_LENDER_BYTES : 0;
-        return bytes <= usable(plan.historyLimit()) + lenders;
+    boolean hasSpaceFor(long bytes) throws IOException {
+        DiskPlan plan = reservations.survey().refresh(directory).history();
+        boolean spacious = plan.freeBytes() > plan.spareBytes() + fileBytes;
+        long referenced = spacious ? DiskPlan.MAX_REFERENCED_BYTES : 0;
+        return bytes <= usable(plan.historyLimit()) + referenced;
     }
 
     /**

@@ -72,7 +72,7 @@ public final class HistoryReceiver {
         if (sofar == null || sofar.index != index || total > HistoryDirectory.TAIL_BYTES) {
             return false;
         }
-        if (!directory.hasRoomFor(total)) {
+        if (!directory.hasSpaceFor(total)) {
             return false;
         }
         try {

@@ -28,15 +28,15 @@ record LiveSegmentReader(FailStopFiles disk, Segment segment) {
     List<Entry> read(long from, int bytes) {
         return scan(from, scanner -> {
             List<Entry> entries = new ArrayList<>();
-            long room = bytes;
+            long space = bytes;
             Entry entry;
             do {
                 entry = SegmentScanner.copy(scanner.nextRecord());
                 entries.add(entry);
-                room -= entry.length();
+                space -= entry.length();
                 // A look at the next length takes a system call, so it is only for the last ones.
             } while (scanner.index() < segment.nextIndex()
-                    && (entry.length() <= room || lengthAt(scanner.position()) <= room));
+                    && (entry.length() <= space || lengthAt(scanner.position()) <= space));
             return entries;
         });
     }

@@ -78,7 +78,7 @@ public final class LogRecovery implements LogVisitor {
 
     /** Returns true if the log once held the cluster's first entry, but is now empty. */
     private boolean hasLostGenesis() {
-        SegmentHeader oldest = segments.get(0).header();
+        SegmentHeader oldest = segments.getFirst().header();
         return terms.isEmpty() && oldest.firstIndex() == 1 && !oldest.reset();
     }
 
@@ -94,7 +94,7 @@ public final class LogRecovery implements LogVisitor {
     public String obsolete() {
         if (snapshot == null
                 || termAtSnapshot == snapshot.term()
-                || segments.get(0).firstIndex() == snapshot.index() + 1) {
+                || segments.getFirst().firstIndex() == snapshot.index() + 1) {
             return null;
         }
         long last = newest().nextIndex() - 1;
@@ -185,8 +185,8 @@ public final class LogRecovery implements LogVisitor {
     public LogSummary summary() {
         Segment newest = newest();
         return new LogSummary(
-                segments.get(0).firstIndex(),
-                segments.get(0).header().previousTerm(),
+                segments.getFirst().firstIndex(),
+                segments.getFirst().header().previousTerm(),
                 newest.nextIndex() - 1,
                 newest.chain(),
                 clusterTimeMs,

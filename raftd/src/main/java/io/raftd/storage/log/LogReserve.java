@@ -62,7 +62,7 @@ final class LogReserve {
 
     /** Returns the number of bytes that can be appended even if the disk fills up. */
     long preallocated(Segment active) {
-        return disk.reservesRoom() ? active.allocated() - active.tail() : 0;
+        return disk.reservesSpace() ? active.allocated() - active.tail() : 0;
     }
 
     /** After a write was taken back, throws unless the next one seems to fit. */
@@ -123,7 +123,7 @@ final class LogReserve {
      * log counts as full while the disk has fewer than {@link #ahead} bytes free.
      */
     private boolean keepAhead(Segment segment, long enough) {
-        full = !disk.reservesRoom() && disk.freeBytes() < ahead;
+        full = !disk.reservesSpace() && disk.freeBytes() < ahead;
         if (full || segment.allocated() - segment.tail() >= enough) {
             return false;
         }
@@ -140,7 +140,7 @@ final class LogReserve {
      * fit. A write that finds the disk full deletes it.
      */
     private boolean keepBallast(Segment active) {
-        if (!disk.reservesRoom() || preallocated(active) >= ahead / 2) {
+        if (!disk.reservesSpace() || preallocated(active) >= ahead / 2) {
             return true;
         }
         String file = DirectoryLayout.BALLAST;

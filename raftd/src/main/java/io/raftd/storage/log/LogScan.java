@@ -69,7 +69,7 @@ public final class LogScan {
                 "comes before a gap that the snapshot covers");
         for (int i = 0; i < segments.size(); i++) {
             if (i == 0) {
-                expected = logStart.start(DirectoryLayout.firstIndexOfSegment(segments.get(0)));
+                expected = logStart.start(DirectoryLayout.firstIndexOfSegment(segments.getFirst()));
             }
             boolean newest = i == segments.size() - 1;
             long limit = !newest && repair.mayOverlap(segments.get(i + 1))
@@ -90,7 +90,7 @@ public final class LogScan {
         }
         String newest = segments.getLast();
         byte[] head = disk.readAll(file(newest), SegmentHeader.BYTES);
-        if (SegmentHeader.defect(head) == null && beginsAnew(SegmentHeader.decode(head), newest)) {
+        if (SegmentHeader.defect(head) == null && beginsAgain(SegmentHeader.decode(head), newest)) {
             skip(
                     segments.subList(0, segments.size() - 1),
                     "left over from the log that was replaced by " + newest);
@@ -102,7 +102,7 @@ public final class LogScan {
         leftovers.clear();
     }
 
-    private boolean beginsAnew(SegmentHeader header, String name) {
+    private boolean beginsAgain(SegmentHeader header, String name) {
         return header.reset()
                 && header.file().equals(file(name))
                 && (cluster == null || header.cluster().equals(cluster));

@@ -46,7 +46,7 @@ public final class SegmentReader {
                 entries.add(SegmentScanner.copy(entry));
             }
         }
-        if (entries.isEmpty() || entries.get(0).index() != from) {
+        if (entries.isEmpty() || entries.getFirst().index() != from) {
             throw Defect.damage(file, 0, "does not hold index " + from).failure();
         }
         return entries;

@@ -159,8 +159,8 @@ public final class SegmentScanner {
             System.arraycopy(buffer, at, to, 0, kept);
             buffer = to;
             at = 0;
-            int room = (int) Math.min(buffer.length - kept, end - position - kept);
-            limit = kept + disk.read(file, position + kept, ByteBuffer.wrap(buffer, kept, room));
+            int space = (int) Math.min(buffer.length - kept, end - position - kept);
+            limit = kept + disk.read(file, position + kept, ByteBuffer.wrap(buffer, kept, space));
         }
         return limit - at;
     }

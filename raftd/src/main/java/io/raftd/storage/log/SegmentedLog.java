@@ -138,7 +138,7 @@ public final class SegmentedLog {
         if (missing.isEmpty()) {
             return;
         }
-        long first = missing.get(0).index();
+        long first = missing.getFirst().index();
         if (first < active().nextIndex()) {
             cut(first);
         }
@@ -152,7 +152,7 @@ public final class SegmentedLog {
 
     /** Returns how many of the entries an earlier attempt has left at the end of the log. */
     private int alreadyStored(List<Entry> entries) {
-        long count = active().nextIndex() - entries.get(0).index();
+        long count = active().nextIndex() - entries.getFirst().index();
         if (count <= 0 || count > entries.size()) {
             return 0;
         }
@@ -307,7 +307,7 @@ public final class SegmentedLog {
      * a crash never leaves a gap. The cluster's first entry cannot be removed.
      */
     private void cut(long from) {
-        long least = Math.max(2, segments.get(0).firstIndex());
+        long least = Math.max(2, segments.getFirst().firstIndex());
         if (from < least) {
             throw new IllegalStateException("cannot truncate the log from index " + from
                     + ", because the entries before index " + least + " must be kept");
@@ -373,9 +373,9 @@ public final class SegmentedLog {
      */
     public void reset(SnapshotPoint snapshot) {
         Slot start = LogStart.after(snapshot);
-        if (start.index() < segments.get(0).firstIndex()) {
+        if (start.index() < segments.getFirst().firstIndex()) {
             throw new IllegalStateException("a log that begins with index "
-                    + segments.get(0).firstIndex() + " cannot restart at " + start.index());
+                    + segments.getFirst().firstIndex() + " cannot restart at " + start.index());
         }
         deleteAfter(start.index());
         @Nullable Segment fresh = createSegment(start, true);
@@ -391,26 +391,26 @@ public final class SegmentedLog {
 
     /** See {@link io.raftd.node.port.Storage#read}. */
     public List<Entry> read(long from, int maxBytes) {
-        long first = segments.get(0).firstIndex();
+        long first = segments.getFirst().firstIndex();
         long last = active().nextIndex() - 1;
         if (from < first || from > last) {
             throw new IllegalArgumentException(
                     "index " + from + " is not within " + first + " to " + last);
         }
         List<Entry> entries = new ArrayList<>();
-        int room = maxBytes;
+        int space = maxBytes;
         for (long next = from; next <= last; next = from + entries.size()) {
             Segment segment = segments.get(holding(next));
             if (next > Math.max(from, segment.firstIndex())) {
                 // The reader has stopped within the segment, before an entry that does not fit.
                 break;
             }
-            for (Entry entry : new LiveSegmentReader(disk, segment).read(next, room)) {
-                if (entry.length() > room && !entries.isEmpty()) {
+            for (Entry entry : new LiveSegmentReader(disk, segment).read(next, space)) {
+                if (entry.length() > space && !entries.isEmpty()) {
                     return entries;
                 }
                 entries.add(entry);
-                room -= entry.length();
+                space -= entry.length();
             }
         }
         return entries;
@@ -518,7 +518,7 @@ public final class SegmentedLog {
     }
 
     public long firstIndex() {
-        return segments.get(0).firstIndex();
+        return segments.getFirst().firstIndex();
     }
 
     /** Returns the files of the log, oldest first. */

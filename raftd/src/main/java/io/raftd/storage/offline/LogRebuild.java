@@ -64,7 +64,7 @@ public record LogRebuild(
 
     /** Plans a rebuild and changes nothing. Throws StorageFailure if the disk is unreadable. */
     public static LogRebuild find(DataFiles files) {
-        return find(files, (cluster, node) -> false);
+        return find(files, (_, _) -> false);
     }
 
     /**
@@ -146,7 +146,7 @@ public record LogRebuild(
                 files,
                 Objects.requireNonNull(Identity.read(files)),
                 Objects.requireNonNull(plan.hardState),
-                plan.damage.get(0),
+                plan.damage.getFirst(),
                 options,
                 uuids,
                 history);

@@ -67,7 +67,7 @@ public record OfflineReplica(
         DirectoryInspection inspected = DirectoryInspection.of(files, collector);
         Identity identity = inspected.identity();
         if (identity == null) {
-            throw collector.damage.get(0).failure();
+            throw collector.damage.getFirst().failure();
         }
         if (identity.cluster() == null) {
             throw new StorageFailure(
@@ -244,7 +244,7 @@ public record OfflineReplica(
         }
 
         long first() {
-            return ranges.isEmpty() ? 0 : ranges.get(0).header.firstIndex();
+            return ranges.isEmpty() ? 0 : ranges.getFirst().header.firstIndex();
         }
 
         /**

@@ -16,8 +16,8 @@ import io.raftd.storage.Identity.Parent;
 import io.raftd.storage.IdentityFile;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DirectoryLayout;
-import io.raftd.storage.file.DiskRoom;
 import io.raftd.storage.file.FailStopFiles;
+import io.raftd.storage.file.SpaceReservations;
 import io.raftd.storage.history.HistoryDirectory;
 import io.raftd.storage.log.SegmentedLog;
 import io.raftd.storage.snapshot.SnapshotDirectory;
@@ -102,7 +102,10 @@ public record RestoredCluster(
                 false,
                 origin);
         SnapshotDirectory snapshots = new SnapshotDirectory(
-                files, new IdentityFile(identity), new DiskRoom(0), new HistoryDirectory(files));
+                files,
+                new IdentityFile(identity),
+                new SpaceReservations(0),
+                new HistoryDirectory(files));
         snapshots.setCluster(cluster, null);
         Snapshot written = snapshots.write(point, state, WriteBehind::new);
         SegmentedLog.createAfter(

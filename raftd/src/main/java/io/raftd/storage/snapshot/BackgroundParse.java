@@ -22,7 +22,7 @@ final class BackgroundParse<T> {
     /** How long the parser waits for bytes, before it ends and frees what it has built. */
     private static final long PATIENCE_SECONDS = 60;
 
-    /** How often a caller that waits for room checks whether the parser has ended. */
+    /** How often a caller that waits for space checks whether the parser has ended. */
     private static final long RECHECK_MS = 100;
 
     private final BlockingQueue<ByteBuffer> blocks = new ArrayBlockingQueue<>(MAX_QUEUED);
@@ -33,7 +33,7 @@ final class BackgroundParse<T> {
     private ByteBuffer block = ByteBuffer.allocate(1).limit(0);
 
     BackgroundParse(SnapshotReader.Parser<T> parser) {
-        task = new FutureTask<>(() -> parser.parse(new FileInput((at, into) -> read(into))));
+        task = new FutureTask<>(() -> parser.parse(new FileInput((_, into) -> read(into))));
         Thread thread = new Thread(task, "raftd-arrival");
         thread.setDaemon(true);
         thread.start();

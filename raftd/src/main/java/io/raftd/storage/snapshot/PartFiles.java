@@ -4,7 +4,7 @@ import io.raftd.raft.model.Snapshot;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DataFiles.NoSpaceException;
 import io.raftd.storage.file.DirectoryLayout;
-import io.raftd.storage.file.DiskRoom;
+import io.raftd.storage.file.SpaceReservations;
 import io.raftd.text.Phrases;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -25,16 +25,19 @@ final class PartFiles {
     private static final int STEP = SnapshotDirectory.STEP;
 
     private final DataFiles files;
-    private final DiskRoom room;
+    private final SpaceReservations reservations;
     private final BiConsumer<String, IOException> discard;
 
     /** The file that is known to have lost nothing in a failed fsync. */
     private @Nullable String trustedPart;
 
     /** {@code discard} deletes a file that has failed. */
-    PartFiles(DataFiles files, DiskRoom room, BiConsumer<String, IOException> discard) {
+    PartFiles(
+            DataFiles files,
+            SpaceReservations reservations,
+            BiConsumer<String, IOException> discard) {
         this.files = files;
-        this.room = room;
+        this.reservations = reservations;
         this.discard = discard;
     }
 
@@ -93,7 +96,7 @@ final class PartFiles {
             if (here == 0) {
                 begin(part, snapshot.bytes());
             }
-            room.append(files, part, offset, ByteBuffer.wrap(bytes));
+            reservations.append(files, part, offset, ByteBuffer.wrap(bytes));
         } catch (NoSpaceException full) {
             discard.accept(part, full);
             throw full;
@@ -109,9 +112,9 @@ final class PartFiles {
      * remaining disk space stays available for the log.
      */
     private void begin(String part, long bytes) throws IOException {
-        room.survey().expectIncoming(bytes);
+        reservations.survey().expectIncoming(bytes);
         files.create(part);
-        if (!room.admits(files, DirectoryLayout.SNAPSHOTS, bytes)) {
+        if (!reservations.admits(files, DirectoryLayout.SNAPSHOTS, bytes)) {
             throw new NoSpaceException(
                     part, new IOException("the snapshot needs over " + Phrases.size(bytes)));
         }

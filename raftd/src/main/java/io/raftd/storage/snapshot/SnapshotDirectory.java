@@ -13,10 +13,10 @@ import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DataFiles.NoSpaceException;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.file.DirectoryLayout;
-import io.raftd.storage.file.DiskRoom;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.file.FileInput;
 import io.raftd.storage.file.KnownFile;
+import io.raftd.storage.file.SpaceReservations;
 import io.raftd.storage.history.HistoryDirectory;
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,7 +58,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
 
     private final DataFiles files;
     private final FormatGuard format;
-    private final DiskRoom room;
+    private final SpaceReservations reservations;
     private final HistoryDirectory history;
     private final PartFiles parts;
     private volatile @Nullable UUID cluster;
@@ -71,18 +71,21 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     private volatile @Nullable NewestFile newestFile;
     private volatile boolean closed;
     private volatile boolean archiving;
-    private final AtomicBoolean lackedRoom = new AtomicBoolean();
+    private final AtomicBoolean lackedSpace = new AtomicBoolean();
     private final SnapshotMeter meter = new SnapshotMeter();
     private @Nullable ArrivalCheck arrival;
 
     /** Takes ownership of {@code files}, which {@link #close} closes. */
     public SnapshotDirectory(
-            DataFiles files, FormatGuard format, DiskRoom room, HistoryDirectory history) {
+            DataFiles files,
+            FormatGuard format,
+            SpaceReservations reservations,
+            HistoryDirectory history) {
         this.files = files;
         this.format = format;
-        this.room = room;
+        this.reservations = reservations;
         this.history = history;
-        parts = new PartFiles(files, room, this::discard);
+        parts = new PartFiles(files, reservations, this::discard);
     }
 
     /**
@@ -144,8 +147,8 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     }
 
     /** Returns whether a snapshot has not fit on the disk since the last call. */
-    public boolean hasLackedRoom() {
-        return lackedRoom.getAndSet(false);
+    public boolean hasLackedSpace() {
+        return lackedSpace.getAndSet(false);
     }
 
     /** Returns how many bytes were written, verified or loaded in all. Safe for any thread. */
@@ -185,7 +188,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         String unsound;
         meter.begin(SnapshotStep.WRITING, state.estimatedBytes());
         try {
-            room.snapshotReached(0);
+            reservations.snapshotReached(0);
             if (last != null && last.equals(damaged)) {
                 // A deleted file keeps its space while it is open.
                 files.release(file(last));
@@ -207,7 +210,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             throw e;
         } finally {
             meter.end();
-            room.snapshotEnded();
+            reservations.snapshotEnded();
         }
         keep(written);
         damaged = null;
@@ -262,11 +265,11 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             if (files.size(file) < position) {
                 throw new IOException(file + " was cut while it was written");
             }
-            room.append(files, file, position, ByteBuffer.wrap(b, offset, length));
+            reservations.append(files, file, position, ByteBuffer.wrap(b, offset, length));
 
             position += length;
             meter.count(length);
-            room.snapshotReached(position);
+            reservations.snapshotReached(position);
             if (position - fsynced >= STEP) {
                 files.fsync(file);
                 fsynced = position;
@@ -286,13 +289,13 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         if (snapshot.index() >= newestIndex()) {
             newestFile = new NewestFile(snapshot, files.stat(file(snapshot)));
             newest = snapshot;
-            room.survey().expectIncoming(0);
+            reservations.survey().expectIncoming(0);
         }
     }
 
     private void discard(String file, IOException cause) {
         if (cause instanceof NoSpaceException) {
-            lackedRoom.set(true);
+            lackedSpace.set(true);
         }
         try {
             files.delete(file);

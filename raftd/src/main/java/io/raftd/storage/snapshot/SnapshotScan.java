@@ -29,7 +29,7 @@ public final class SnapshotScan {
 
     /** If {@code cluster} is null, the scan accepts snapshots of any cluster. */
     public SnapshotScan(FailStopFiles disk, @Nullable UUID cluster) {
-        this(disk, cluster, bytes -> {});
+        this(disk, cluster, _ -> {});
     }
 
     SnapshotScan(FailStopFiles disk, @Nullable UUID cluster, LongConsumer bytesRead) {

@@ -71,21 +71,21 @@ public final class SnapshotWriter extends OutputStream {
 
     @Override
     public void write(int b) throws IOException {
-        makeRoom();
+        makeSpace();
         block.put((byte) b);
     }
 
     @Override
     public void write(byte[] b, int offset, int length) throws IOException {
         for (int done = 0; done < length; ) {
-            makeRoom();
+            makeSpace();
             int n = Math.min(length - done, block.remaining());
             block.put(b, offset + done, n);
             done += n;
         }
     }
 
-    private void makeRoom() throws IOException {
+    private void makeSpace() throws IOException {
         if (!block.hasRemaining()) {
             emitBlock();
         }

@@ -39,8 +39,7 @@ final class StreamedSnapshot implements SnapshotStore.Unstored {
             throws IOException {
         this.cluster = cluster;
         this.state = state;
-        snapshot = write(
-                point, new FileOutput((position, bytes) -> progress.accept(bytes.remaining())));
+        snapshot = write(point, new FileOutput((_, bytes) -> progress.accept(bytes.remaining())));
     }
 
     private Snapshot write(SnapshotPoint point, OutputStream out) throws IOException {

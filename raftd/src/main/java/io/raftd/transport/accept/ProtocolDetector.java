@@ -93,7 +93,7 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
                 secured = true;
                 caller =
                         tls.accept(ctx.channel(), this::selectProtocol, HandshakeQueue.Kind.of(in));
-                caller.addListener(done -> detect(ctx));
+                caller.addListener(_ -> detect(ctx));
                 ctx.pipeline().fireChannelRead(in);
                 return;
             }

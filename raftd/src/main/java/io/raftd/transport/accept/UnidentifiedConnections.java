@@ -48,7 +48,7 @@ public final class UnidentifiedConnections {
         String host = Credentials.hostOf(channel);
         byHost.computeIfAbsent(host, _ -> new LinkedHashSet<>()).add(channel);
         hosts.put(channel, host);
-        channel.closeFuture().addListener(closed -> remove(channel));
+        channel.closeFuture().addListener(_ -> remove(channel));
         if (hosts.size() > limit) {
             Channel last = queue == null ? null : queue.lastBeyond(limit / 4);
             evict(last == null ? oldestOfLargestHost() : last);
@@ -62,7 +62,7 @@ public final class UnidentifiedConnections {
     }
 
     public void remove(Channel channel) {
-        byHost.computeIfPresent(hosts.remove(channel), (host, channels) -> {
+        byHost.computeIfPresent(hosts.remove(channel), (_, channels) -> {
             channels.remove(channel);
             return channels.isEmpty() ? null : channels;
         });

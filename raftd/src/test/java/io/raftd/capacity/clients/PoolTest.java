@@ -60,7 +60,7 @@ class PoolTest {
 
     @ParameterizedTest
     @EnumSource(names = {"WRITER", "ADMIN"})
-    void writesLeaveRoomForTheOtherRequestsOfTheirOwnConnectionAndOfOthers(AccessRole role) {
+    void writesLeaveSpaceForTheOtherRequestsOfTheirOwnConnectionAndOfOthers(AccessRole role) {
         Credentials loader = caller("loader", role);
         Pool.Account first = pool.account(loader);
         takeAll(first.forWrites());
@@ -74,7 +74,7 @@ class PoolTest {
     }
 
     @Test
-    void streamsThatNeverEndLeaveRoomForWrites() {
+    void streamsThatNeverEndLeaveSpaceForWrites() {
         takeAll(pool.account(Credentials.ANYONE));
         takeAll(pool.account(Credentials.ANYONE));
         assertThat(pool.used()).isGreaterThan(1600 * 7 / 8);
@@ -104,7 +104,7 @@ class PoolTest {
     }
 
     @Test
-    void adminsAndNodesFindRoomInAFullPool() {
+    void adminsAndNodesFindSpaceInAFullPool() {
         takeAllWithManyConnections(Credentials.ANYONE);
         assertThat(pool.account(caller("web", AccessRole.WRITER)).take(1)).isFalse();
         takeAllWithManyConnections(caller("root", AccessRole.ADMIN));

@@ -18,9 +18,9 @@ class SchedulerTest {
         long keys;
 
         @Override
-        public boolean run(Quota quota) {
-            for (; !quota.isUsedUp(); keys++) {
-                quota.spend(Quota.KEY);
+        public boolean run(WorkBudget budget) {
+            for (; !budget.isUsedUp(); keys++) {
+                budget.spend(WorkBudget.KEY);
             }
             return true;
         }

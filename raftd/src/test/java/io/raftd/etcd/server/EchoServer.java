@@ -20,8 +20,8 @@ import io.raftd.capacity.clients.ClientMeter;
 import io.raftd.capacity.clients.ClientTable;
 import io.raftd.capacity.clients.Pool;
 import io.raftd.capacity.clients.Pools;
-import io.raftd.capacity.work.Quota;
 import io.raftd.capacity.work.Scheduler;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.etcd.client.GrpcClient;
 import io.raftd.etcd.rpc.LargeMessage;
 import io.raftd.etcd.rpc.RpcApi;
@@ -52,7 +52,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * A test server that serves a few RPC methods on a real socket, with a small memory limit. Every
  * message has the type of a put request. {@code Echo} and {@code Chat} send their requests back.
  * {@code Hold} never answers. {@code Fail} returns an error whose message is the request's key.
- * {@code Flood} sends its request back repeatedly, until there is no room for more responses.
+ * {@code Flood} sends its request back repeatedly, until there is no space for more responses.
  * {@code List} and {@code Lists} answer with one large range, which has the request's value as
  * often as its lease says. {@code Toil} sends its requests back, each at the cost of a slice.
  */
@@ -138,9 +138,9 @@ final class EchoServer implements RpcApi, AutoCloseable {
      */
     void skip(int seconds) {
         onLoop(() -> {
-            rpc.sweep(rpc.ticker.nanoTime()).run(new Quota(Long.MAX_VALUE));
+            rpc.sweep(rpc.ticker.nanoTime()).run(new WorkBudget(Long.MAX_VALUE));
             rpc.sweep(rpc.ticker.nanoTime() + TimeUnit.SECONDS.toNanos(seconds))
-                    .run(new Quota(Long.MAX_VALUE));
+                    .run(new WorkBudget(Long.MAX_VALUE));
         });
     }
 
@@ -149,7 +149,7 @@ final class EchoServer implements RpcApi, AutoCloseable {
         onLoop(() -> {
             long resumed = rpc.ticker.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
             rpc.clock.advance(resumed);
-            rpc.sweep(resumed).run(new Quota(Long.MAX_VALUE));
+            rpc.sweep(resumed).run(new WorkBudget(Long.MAX_VALUE));
         });
     }
 
@@ -239,7 +239,7 @@ final class EchoServer implements RpcApi, AutoCloseable {
                 case "/Echo" -> call.reply(request);
                 case "/Fail" ->
                     call.close(new RpcStatus(RpcCode.OUT_OF_RANGE, last.getKey().toStringUtf8()));
-                case "/Flood" -> onRoom();
+                case "/Flood" -> onSpace();
                 case "/List", "/Lists" ->
                     call.send(
                             LargeMessage.of(
@@ -265,8 +265,8 @@ final class EchoServer implements RpcApi, AutoCloseable {
         }
 
         @Override
-        public void onRoom() {
-            while (call.hasRoom(last.getSerializedSize())) {
+        public void onSpace() {
+            while (call.hasSpace(last.getSerializedSize())) {
                 last = last.toBuilder().setLease(last.getLease() + 1).build();
                 call.send(last);
             }

@@ -11,7 +11,7 @@ import com.google.protobuf.Message;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.WorkBudget;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.rpc.LargeMessage;
 import io.raftd.etcd.rpc.SharedElements;
@@ -47,7 +47,7 @@ class PieceEncoderTest {
         pieces.clear();
         boolean complete;
         do {
-            complete = encoder.encode(new Quota(4000));
+            complete = encoder.encode(new WorkBudget(4000));
         } while (!complete);
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         pieces.forEach(all::writeBytes);

@@ -31,7 +31,7 @@ class KeyTreeTest {
 
     private record Copy(KeyTree tree, NavigableMap<byte[], Cell> model) {}
 
-    /** Long keys leave room for few records in a page, so that the tree gets three levels deep. */
+    /** Long keys leave space for few records in a page, so that the tree gets three levels deep. */
     private static byte[] key(int number) {
         byte[] key = new byte[number % 7 == 0 ? Command.MAX_KEY_BYTES : 24 + number % 300];
         // Neighbours share prefixes of several lengths, and some differ only in their length.
@@ -154,12 +154,12 @@ class KeyTreeTest {
     }
 
     @Test
-    void onlyOnePageHasMuchUnusedRoom() {
+    void onlyOnePageHasMuchUnusedSpace() {
         KeyTree tree = new KeyTree();
         SplittableRandom random = new SplittableRandom(1);
         for (int i = 0; i < 1000; i++) {
             putKilobyte(tree, random.nextInt());
-            assertThat(roomyPages(tree)).isLessThanOrEqualTo(1);
+            assertThat(spaciousPages(tree)).isLessThanOrEqualTo(1);
         }
     }
 
@@ -168,7 +168,7 @@ class KeyTreeTest {
     void pinnedPageKeepsItsArray() {
         KeyTree tree = new KeyTree();
         int keys = 0;
-        while (keys < 100 && roomyPages(tree) == 0) {
+        while (keys < 100 && spaciousPages(tree) == 0) {
             putKilobyte(tree, keys++);
         }
         KeyTree pinned = tree.pin();
@@ -186,8 +186,8 @@ class KeyTreeTest {
         return requireNonNull(tree.find(key));
     }
 
-    /** Counts the pages that have room for another kilobyte after their last value. */
-    private static long roomyPages(KeyTree tree) {
+    /** Counts the pages that have space for another kilobyte after their last value. */
+    private static long spaciousPages(KeyTree tree) {
         IdentityHashMap<byte[], Integer> unused = new IdentityHashMap<>();
         for (TreeCursor at = tree.cursor(); at.isValid(); at.next()) {
             PackedCell cell = at.cell();

@@ -52,7 +52,7 @@ class RecentTroubleTest {
     }
 
     @Test
-    void firstElectionsAndHandoversAreNoFailovers() {
+    void firstElectionsAndTransfersAreNoFailovers() {
         event(EventType.LEADER_ELECTED, Map.of("transfer", false));
         event(EventType.LEADER_ELECTED, Map.of("transfer", true, "heard", "n2"));
         event(EventType.LEADER_ELECTED, Map.of("transfer", false, "heard", "n3"));

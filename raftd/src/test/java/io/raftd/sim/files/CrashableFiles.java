@@ -374,7 +374,7 @@ public final class CrashableFiles implements DataFiles {
     }
 
     @Override
-    public boolean reservesRoom() {
+    public boolean reservesSpace() {
         return space.reserves();
     }
 

@@ -50,7 +50,7 @@ class RetentionTest {
     }
 
     @Test
-    void dropsIntermediateSnapshotsBeforeAnyReach() {
+    void dropsIntermediateSnapshotsBeforeAnyRetention() {
         Retention small = new Retention(DAY.time(), 25 * MIB);
         assertThat(expired(small, node(1, 0, 6, 12, 18, 19), 19 * HOUR, PLENTY))
                 .containsExactly("snap12", "snap18");
@@ -74,7 +74,7 @@ class RetentionTest {
     }
 
     @Test
-    void dropsSnapshotsThatAddNoReach() {
+    void dropsSnapshotsThatAddNoRetention() {
         assertThat(expired(DAY, node(1, 0, 1, 5, 6, 7, 8), 8 * HOUR, PLENTY))
                 .containsExactly("snap1", "snap5", "snap7");
     }
@@ -87,7 +87,7 @@ class RetentionTest {
     }
 
     @Test
-    void givesRoomBackBeforeTheDiskIsFull() {
+    void givesSpaceBackBeforeTheDiskIsFull() {
         Inventory node = node(100, 0, 10, 20);
         long enough = 220 * MIB;
         assertThat(expired(DAY, node, 20 * HOUR, enough)).isEmpty();

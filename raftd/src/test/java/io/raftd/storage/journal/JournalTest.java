@@ -270,8 +270,8 @@ class JournalTest {
     void fullDiskLosesOnlyTheNewEvent() throws IOException {
         append(1, 2);
         long used = files.used();
-        for (int room = 0; room < 33; room++) {
-            files.space().limit(used + room);
+        for (int space = 0; space < 33; space++) {
+            files.space().limit(used + space);
             assertThatThrownBy(() -> journal.append(event(500))).isInstanceOf(IOException.class);
             assertThat(all()).containsExactly("1 event 001", "2 event 002");
         }
