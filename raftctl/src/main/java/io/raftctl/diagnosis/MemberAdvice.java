@@ -421,8 +421,7 @@ public record MemberAdvice(ClusterView view) {
         NodeView twin = twinOf(joiner);
         if (twin != null) {
             // This step is deliberately plain text. Step.manual would add an action and a node id
-            // for
-            // programs that carry out advice. But here the joiner and a working member have the
+            // for programs that carry out advice. But here the joiner and a working member have the
             // same id, so such a program might wipe the member.
             return List.of(Step.of("start it empty with its own --id; " + id + " runs at "
                     + twin.actualAddress()));

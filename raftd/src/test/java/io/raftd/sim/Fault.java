@@ -71,7 +71,7 @@ public enum Fault {
      * A process crashes during bootstrap, and again while cleaning up after that crash. This fault
      * is injected at the start of the run.
      */
-    DEATH_IN_BOOTSTRAP(ProcessFaults::deathInBootstrap),
+    DEATH_IN_BIRTH(ProcessFaults::deathInBootstrap),
     /** A process crashes during an append, and again while truncating its log. */
     DEATH_AT_A_CUT(ProcessFaults::deathAtACut),
     /** A process crashes while receiving a snapshot, and again when the transfer resumes. */

@@ -507,7 +507,7 @@ public final class Simulator {
      * do not depend on other kinds. The first occurrence may precede the start of the nodes.
      */
     private void plan(Fault fault, SeededRandom own, int occurrences) {
-        boolean first = fault == Fault.DEATH_IN_BOOTSTRAP || fault == Fault.OLD_RELEASE;
+        boolean first = fault == Fault.DEATH_IN_BIRTH || fault == Fault.OLD_RELEASE;
         boolean atOnce = occurrences == 0 && (first || own.withProbability(0.1));
         events.after(atOnce ? 0 : own.exponential(plan.faultEvery()), () -> {
             if (faulty) {

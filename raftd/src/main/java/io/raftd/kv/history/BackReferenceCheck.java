@@ -86,9 +86,8 @@ final class BackReferenceCheck {
                             && change.completed(source).absentBytes() == 0;
         } catch (UnreadableChange gone) {
             // The referenced change is gone, but that does not mean that the files are damaged.
-            // Bytes before
-            // the first chunk may have been deleted, or may not have been part of the history that
-            // this node received with a snapshot.
+            // Bytes before the first chunk may have been deleted, or may not have been part of the
+            // history that this node received with a snapshot.
             return false;
         }
     }
