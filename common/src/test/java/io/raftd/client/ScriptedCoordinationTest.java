@@ -293,14 +293,44 @@ class ScriptedCoordinationTest {
         assertThat(Thread.interrupted()).isTrue();
     }
 
+    private static final TxnRequest TAKE =
+            TxnRequest.of(TxnOp.get(Keys.of("k")), TxnOp.delete("k"));
+
+    /** Answers {@link #TAKE} as of revision 8, and has the key only at revision {@code kept}. */
+    private void scriptTake(TxnResult.Builder taken, long kept) {
+        node.script((request, body, exchange) -> {
+            Response.Builder answer = Response.newBuilder();
+            if (request.getTxn().getThenCount() == 2) {
+                answer.setTxn(taken.setRevision(8).setDeleted(1));
+            } else if (request.getTxn().getThen(0).getRange().getRevision() == kept) {
+                answer.getTxnBuilder().addResultsBuilder().addItemsBuilder().setModRevision(5);
+            } else {
+                answer.setCode(ErrorCode.NOT_FOUND.number());
+            }
+            exchange.answer(answer, Frame.EMPTY);
+        });
+    }
+
     @Test
-    void retriedTransactionHasItsVerdictButNoReads() {
-        node.script((request, body, exchange) -> exchange.answer(
-                Response.newBuilder().setTxn(TxnResult.newBuilder().setResultsOmitted(true)),
-                Frame.EMPTY));
-        TxnOutcome outcome =
-                client.txn(TxnRequest.of(TxnOp.put("k", "v"), TxnOp.get(Keys.of("k"))));
+    void retriedTransactionGetsItsReadsWhileTheHistoryHasThem() {
+        scriptTake(TxnResult.newBuilder().setResultsOmitted(true), 7);
+        assertThat(client.txn(TAKE).reads().orElseThrow().getFirst().items()).hasSize(1);
+        scriptTake(TxnResult.newBuilder().setResultsOmitted(true), 8);
+        TxnOutcome outcome = client.txn(TAKE);
         assertThat(outcome.succeeded()).isTrue();
         assertThat(outcome.reads()).isEmpty();
+    }
+
+    @Test
+    void transactionFailsIfTheRestOfItsAnswerIsLost() {
+        scriptTake(
+                TxnResult.newBuilder()
+                        .addResults(TxnResult.OpResult.newBuilder().setMore(true)),
+                8);
+        assertThatThrownBy(() -> client.txn(TAKE))
+                .hasMessageContaining("took effect at revision 8")
+                .isInstanceOfSatisfying(
+                        RaftdException.class,
+                        e -> assertThat(e.code()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME));
     }
 }

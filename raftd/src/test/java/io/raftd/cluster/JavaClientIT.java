@@ -2,6 +2,7 @@ package io.raftd.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
@@ -14,6 +15,7 @@ import io.raftd.client.api.HeldLease;
 import io.raftd.client.api.HeldLock;
 import io.raftd.client.api.KeyEvent;
 import io.raftd.client.api.KeyItem;
+import io.raftd.client.api.KeyListing;
 import io.raftd.client.api.KeyWatch;
 import io.raftd.client.api.Keys;
 import io.raftd.client.api.LockOptions;
@@ -201,6 +203,35 @@ class JavaClientIT {
                 .events()
                 .get(0);
         assertThat(deletion.previous().orElseThrow().value()).hasToString("2");
+    }
+
+    @Test
+    void transactionGetsEveryItemThatItHasRead() {
+        List<String> jobs = Stream.of("a", "b", "c", "d", "e", "f", "g")
+                .map(id -> "queue/" + id)
+                .toList();
+        jobs.forEach(key -> client.put(key, key + "x".repeat(1_000_000)));
+        TxnOp.Read all = TxnOp.get(Keys.prefix("queue/"));
+        List<KeyItem> stored = client.list(Keys.prefix("queue/")).items();
+        assertThat(client.txn(TxnRequest.of(all, all.limit(6))).reads().orElseThrow())
+                .extracting(listing -> listing.items().size(), KeyListing::more)
+                .containsExactly(tuple(7, false), tuple(6, true));
+
+        TxnOutcome mixed = client.txn(TxnRequest.of(
+                all,
+                TxnOp.delete("queue/b"),
+                TxnOp.put("queue/bb", "new"),
+                all.keysOnly().limit(3),
+                TxnOp.delete(Keys.range(Bytes.of("queue/c"), Bytes.of("queue/z"))),
+                all));
+        List<KeyListing> reads = mixed.reads().orElseThrow();
+        assertThat(reads.get(0)).isEqualTo(new KeyListing(stored, mixed.revision() - 1, false));
+        assertThat(reads.get(1).items())
+                .extracting(item -> item.key() + "=" + item.value())
+                .containsExactly("queue/a=", "queue/bb=", "queue/c=");
+        assertThat(reads.get(1).more()).isTrue();
+        assertThat(reads.get(2)).isEqualTo(client.list(Keys.prefix("queue/"), mixed.revision()));
+        client.delete(Keys.prefix("queue/"));
     }
 
     @Test

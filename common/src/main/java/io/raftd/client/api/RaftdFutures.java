@@ -247,7 +247,8 @@ public final class RaftdFutures {
     private CompletableFuture<TxnOutcome> run(TxnRequest txn) {
         Request.Builder request = Txns.writes(txn.wire) ? newWrite() : Request.newBuilder();
         return calls.send(request.setTxn(txn.wire))
-                .thenApply(response -> new TxnOutcome(txn, response.getTxn()));
+                .thenCompose(
+                        response -> new TxnReads(calls.reads, txn, response.getTxn()).outcome());
     }
 
     private <T> CompletableFuture<T> handOver(CompletableFuture<T> future) {

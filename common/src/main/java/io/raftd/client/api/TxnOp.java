@@ -41,7 +41,7 @@ public sealed class TxnOp {
 
     /** A read operation. Its methods return a copy with one option changed. */
     public static final class Read extends TxnOp {
-        private Read(Txn.Range.Builder range) {
+        Read(Txn.Range.Builder range) {
             super(Txn.Op.newBuilder().setRange(range));
         }
 
@@ -50,7 +50,7 @@ public sealed class TxnOp {
             return new Read(wire.getRange().toBuilder().setRevision(revision));
         }
 
-        /** Returns at most this many keys. 0 means as many as fit into the answer. */
+        /** Returns at most this many keys. 0 means all in a transaction, or else a full page. */
         public Read limit(int keys) {
             return new Read(wire.getRange().toBuilder().setLimit(keys));
         }

@@ -1,20 +1,20 @@
 package io.raftd.client.api;
 
-import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
-
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The result of a transaction. */
 public final class TxnOutcome {
     private final TxnRequest request;
     private final TxnResult wire;
+    private final @Nullable List<KeyListing> reads;
 
-    TxnOutcome(TxnRequest request, TxnResult wire) {
+    TxnOutcome(TxnRequest request, TxnResult wire, @Nullable List<KeyListing> reads) {
         this.request = request;
         this.wire = wire;
+        this.reads = reads;
     }
 
     /** Returns whether all conditions held. */
@@ -40,22 +40,12 @@ public final class TxnOutcome {
     }
 
     /**
-     * Returns one listing for each read that ran, in order. The result is empty if the transaction
-     * contains a write and was retried after a lost answer. The cluster answers such a retry from a
-     * stored result, which lacks the values that were read. In that case, read the keys again at
-     * {@link #revision}.
+     * Returns one listing for each read that ran, in order. A listing has all keys of its range, up
+     * to the read's own limit. The result is empty only if the transaction was retried after a lost
+     * answer, and what it had read could not be fetched from the history either.
      */
     public Optional<List<KeyListing>> reads() {
-        if (wire.getResultsOmitted()) {
-            return Optional.empty();
-        }
-        List<Txn.Op> ran =
-                succeeded() ? request.wire.getThenList() : request.wire.getOtherwiseList();
-        return Optional.of(IntStream.range(0, ran.size())
-                .filter(i -> ran.get(i).hasRange())
-                .mapToObj(i ->
-                        KeyListing.of(wire.getResults(i), ran.get(i).getRange().getRevision()))
-                .toList());
+        return Optional.ofNullable(reads);
     }
 
     @Override
