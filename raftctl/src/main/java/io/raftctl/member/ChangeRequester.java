@@ -22,6 +22,9 @@ import io.raftd.quorum.Margin;
 import io.raftd.quorum.Voters;
 import io.raftd.text.HostPort;
 import io.raftd.text.Step;
+import io.raftd.tls.CertificateClaims;
+import io.raftd.tls.TlsCredentials;
+import io.raftd.tls.TlsException;
 import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -95,6 +98,37 @@ public final class ChangeRequester implements Closeable {
 
     boolean isForced() {
         return options.isForced();
+    }
+
+    /**
+     * Returns whether this command has the certificate of a node with the member's id. It then has
+     * no rights while no member has that id.
+     */
+    boolean usesCertificateOf(NodeView member) {
+        TlsCredentials own = globals.connection().tls().credentials();
+        try {
+            return own != null
+                    && !own.chain().isEmpty()
+                    && member.name()
+                            .equals(CertificateClaims.of(own.chain().getFirst()).node());
+        } catch (TlsException e) {
+            throw new Failure(ErrorCode.DENIED, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Fails if the removal of these members would keep this command from its further steps. */
+    void checkKeepsRights(List<NodeView> removedFirst) {
+        for (NodeView member : removedFirst) {
+            if (removedFirst.containsAll(view.allCalled(member.name()))
+                    && usesCertificateOf(member)) {
+                throw new Failure(
+                                ErrorCode.REFUSED,
+                                "this command uses the certificate of " + member.name()
+                                        + ", which loses its rights in the first steps")
+                        .unchanged()
+                        .withNext("run it on another node, or with an admin's certificate");
+            }
+        }
     }
 
     /** Contacts a node that is to join, and checks its id. Only a dry run can do without it. */

@@ -227,6 +227,7 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
         ProbedNode joining = successor.joining();
         List<NodeView> superseded =
                 joining == null ? List.of() : joining.joiner().supersededLearners(changes.view());
+        changes.checkKeepsRights(superseded);
         if (options.isDryRun()) {
             // If the successor is not a member yet, the leader can check only the first step, which
             // adds the successor as a learner. The final quorum is then an estimate.

@@ -126,6 +126,7 @@ final class Reconfiguration {
 
     /** Returns the expected result. Fails if it is already clear that a step will be refused. */
     MembersChanged plan() {
+        changes.checkKeepsRights(joining.stream().flatMap(this::superseded).toList());
         if (steps().isEmpty()) {
             // Only the leader knows whether the autopilot means to promote a learner.
             List<MembersChanged> kept = learners().stream()
@@ -148,8 +149,10 @@ final class Reconfiguration {
             moves.stream()
                     .filter(AddressChange::answers)
                     .forEach(move -> changes.plan(request(move)));
-            joining.forEach(node ->
-                    changes.plan(superseded(node).findFirst().orElseGet(() -> admission(node))));
+            joining.forEach(node -> changes.plan(superseded(node)
+                    .findFirst()
+                    .map(ChangeRequester::removal)
+                    .orElseGet(() -> admission(node))));
         }
         return plan.build();
     }
@@ -194,7 +197,7 @@ final class Reconfiguration {
                 .forEach(learner -> join.step(demotion(learner)));
         promoted(view).forEach(voter -> join.track(name(voter)));
         for (ProbedNode node : joining) {
-            superseded(node).forEach(join::step);
+            superseded(node).forEach(learner -> join.step(ChangeRequester.removal(learner)));
             if (wanted.contains(node.asMember(true))) {
                 join.admit(node, admission(node));
             } else {
@@ -223,12 +226,22 @@ final class Reconfiguration {
      * The new voters come first, and of the old ones those that are down go first. So no
      * configuration on the way has fewer voters to spare than both the first and the last. The
      * leader goes last, so that there is only one election.
+     *
+     * <p>The member whose certificate this command uses takes the command's rights with it. So it
+     * only loses its vote in its turn, and its removal is the last request.
      */
     private MembersChanged changeOneByOne(JoinProcedure join) {
         join.check(votersOnly());
         ClusterView now = changes.lookAgain();
+        NodeView own = now.members().stream()
+                .filter(member ->
+                        wanted.stream().noneMatch(each -> each.getNode().equals(member.name())))
+                .filter(changes::usesCertificateOf)
+                .max(Comparator.comparing(NodeView::isVoter))
+                .orElse(null);
         now.members().stream()
-                .filter(member -> member.isLearner() && wanted(member) == null)
+                .filter(member ->
+                        member.isLearner() && wanted(member) == null && !member.equals(own))
                 .forEach(learner -> join.step(ChangeRequester.removal(learner)));
         for (MemberInfo voter : promoted(now)) {
             NodeView old = now.allCalled(voter.getNode()).getFirst();
@@ -247,14 +260,15 @@ final class Reconfiguration {
                 .filter(NodeView::isVoter)
                 .sorted(Comparator.comparing((NodeView voter) -> voter.equals(now.leaderNode()))
                         .thenComparing(voter -> now.fitness(voter) == Fitness.FIT))
-                .forEach(voter -> retire(join, voter));
+                .forEach(voter -> retire(join, voter, voter.equals(own)));
         moves.stream().filter(move -> !move.answers()).forEach(move -> join.step(request(move)));
-        // A learner stays one, so this only fetches the members from the leader.
-        return confirmed(join.step(demotion(learners().getFirst())));
+        // A learner stays one, so its demotion only fetches the members from the leader.
+        return confirmed(join.step(
+                own == null ? demotion(learners().getFirst()) : ChangeRequester.removal(own)));
     }
 
-    private void retire(JoinProcedure join, NodeView voter) {
-        MemberInfo next = wanted(voter);
+    private void retire(JoinProcedure join, NodeView voter, boolean staysForNow) {
+        MemberInfo next = staysForNow ? MemberArguments.info(voter, false) : wanted(voter);
         if (next == null || !next.getVoter()) {
             changes.lookAgain();
             join.step(next == null ? ChangeRequester.removal(voter) : demotion(next));
@@ -300,11 +314,9 @@ final class Reconfiguration {
         return view.allCalled(node.id()).stream().anyMatch(NodeView::isVoter);
     }
 
-    /** Returns the removal of the learner whose lost disk had this node's id, if there is one. */
-    private Stream<ChangeMembers.Builder> superseded(ProbedNode node) {
-        return view.allCalled(node.id()).stream()
-                .filter(NodeView::isLearner)
-                .map(ChangeRequester::removal);
+    /** Returns the learner whose lost disk had this node's id, if there is one. */
+    private Stream<NodeView> superseded(ProbedNode node) {
+        return view.allCalled(node.id()).stream().filter(NodeView::isLearner);
     }
 
     /** No address is wanted twice, so a member that has this node's address leaves it. */

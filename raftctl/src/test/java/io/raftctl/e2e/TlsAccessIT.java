@@ -112,6 +112,30 @@ class TlsAccessIT {
         removed.look("kv", "put", "k", "again");
     }
 
+    /** The node is down, so it must lose its vote before the other voter does. */
+    @Test
+    void reconfigureRemovesTheNodeOfItsCertificateLast() throws Exception {
+        SecuredCluster cluster = SecuredCluster.start(daemons, directory);
+        daemons.get("n2").stop();
+        String n1 = "n1=" + daemons.get("n1").address();
+        String n3 = "n3=" + daemons.get("n3").address();
+        cluster.look("wait", "leader");
+        cluster.as("n2").look("member", "reconfigure", n1, "--learners", n3, "--yes");
+        assertThat(cluster.inside("member", "reconfigure", n1, "--learners", n3).out())
+                .isEqualTo("unchanged\n");
+
+        LiveNode learner = daemons.get("n3");
+        learner.stop();
+        LiveCluster.delete(learner.data());
+        learner.start();
+        await().atMost(ProcessCluster.BOUND)
+                .untilAsserted(() -> assertThat(cluster.as("n3")
+                                .inside("member", "reconfigure", n1, "--learners", n3, "--yes")
+                                .err())
+                        .contains("uses the certificate of n3"));
+        assertThat(cluster.look("member", "list").getAsJsonArray("members")).hasSize(2);
+    }
+
     private void checkRefusals(SecuredCluster cluster) throws IOException {
         for (String command : List.of(
                 "status",
