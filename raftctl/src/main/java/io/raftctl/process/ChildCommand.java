@@ -69,6 +69,7 @@ public final class ChildCommand {
                             "run it on Linux, with busybox or with coreutils, grep and util-linux")
                     .withExit(CommandExit.CANNOT_EXECUTE);
         }
+        Subreaper.prepare();
     }
 
     private static void checkProgram(String name) {
@@ -123,7 +124,9 @@ public final class ChildCommand {
         CallerEnvironment.apply(environment, builder);
         builder.environment().merge(JOB, job, (outer, inner) -> outer + " " + inner);
         signals.forgetNotices();
-        try (GuardedRun run = new GuardedRun(job, grace, ownSession, limit, globals::say)) {
+        try (Subreaper subreaper = new Subreaper(ownSession);
+                GuardedRun run =
+                        new GuardedRun(job, subreaper, grace, ownSession, limit, globals::say)) {
             Failure.checkInterrupted();
             // Check the time limit again. raftctl may have been suspended while it was starting the
             // guard, the helper process that enforces the limit.

@@ -8,9 +8,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +30,10 @@ final class GuardProcess implements Closeable {
     private final BufferedReader reports;
     private long termAt = Long.MIN_VALUE / 2;
     private boolean overSent;
+    private List<Long> orphans = List.of();
 
     /** Starts a guard, and waits until the guard reports that it ignores the usual signals. */
-    GuardProcess(String job, Duration grace) throws IOException {
+    GuardProcess(String job, Duration grace, Set<Long> foreign) throws IOException {
         // The script is passed in an environment variable, to keep the command line short in ps.
         ProcessBuilder builder = new ProcessBuilder(
                 "setsid",
@@ -38,7 +42,9 @@ final class GuardProcess implements Closeable {
                 "eval \"$GUARD\"",
                 "guard",
                 job,
-                Long.toString(grace.toMillis() / TICK_MS));
+                Long.toString(grace.toMillis() / TICK_MS),
+                Long.toString(ProcessHandle.current().pid()),
+                words(foreign));
         builder.environment().keySet().retainAll(Set.of("PATH"));
         try (InputStream script = GuardProcess.class.getResourceAsStream("guard.sh")) {
             builder.environment()
@@ -97,6 +103,18 @@ final class GuardProcess implements Closeable {
     /** Sends a signal to the command alone, without starting to stop it. */
     void notice(String signal) {
         orders.println("notice " + signal);
+    }
+
+    /** Tells the guard of this process's orphans, which it could not find if this process died. */
+    void adopted(List<Long> running) {
+        if (!running.equals(orphans)) {
+            orphans = running;
+            orders.println("adopted " + words(running));
+        }
+    }
+
+    private static String words(Collection<Long> pids) {
+        return pids.stream().map(String::valueOf).collect(Collectors.joining(" "));
     }
 
     void exited() {

@@ -23,6 +23,7 @@ final class GuardedRun implements Closeable {
     private static final long POLL_MS = 25;
 
     private final String job;
+    private final Subreaper subreaper;
     private final Duration grace;
     private final boolean ownSession;
     private final Supplier<@Nullable TimeLeft> limit;
@@ -35,17 +36,19 @@ final class GuardedRun implements Closeable {
     /** Starts the guard. The command must start afterwards, so that it is never unguarded. */
     GuardedRun(
             String job,
+            Subreaper subreaper,
             Duration grace,
             boolean ownSession,
             Supplier<@Nullable TimeLeft> limit,
             Consumer<String> messages)
             throws IOException {
         this.job = job;
+        this.subreaper = subreaper;
         this.grace = grace;
         this.ownSession = ownSession;
         this.limit = limit;
         this.messages = messages;
-        guard = new GuardProcess(job, grace);
+        guard = new GuardProcess(job, grace, subreaper.foreign());
         guard.updateDeadline(limit);
     }
 
@@ -55,7 +58,7 @@ final class GuardedRun implements Closeable {
         try {
             guard.started(command.pid(), session);
             while (!superviseUntilGuardExits(command, signals)) {
-                guard = new GuardProcess(job, grace);
+                guard = new GuardProcess(job, grace, subreaper.foreign());
                 guard.started(command.pid(), session);
                 exitReported = false;
                 if (signalled || expired) {
@@ -88,6 +91,7 @@ final class GuardedRun implements Closeable {
             if (!exited) {
                 signals.takeNotices(guard::notice);
             }
+            guard.adopted(subreaper.orphans());
             if (exited && !exitReported) {
                 guard.exited();
                 exitReported = true;

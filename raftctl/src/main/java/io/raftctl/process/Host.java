@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,8 @@ public final class Host {
     private static final Duration EXEC_TIME = Duration.ofSeconds(2);
     private static final int MAX_FILE_BYTES = 128 << 10;
     private static final int MAX_LINE_BYTES = 2 << 10;
+    private static final String FIRST_THREADS_CHILDREN =
+            "self/task/" + ProcessHandle.current().pid() + "/children";
 
     private final Path proc;
     private final boolean hasProc;
@@ -163,8 +166,8 @@ public final class Host {
     }
 
     /**
-     * Returns what this machine lacks for a {@link GuardProcess}. The next three methods work only
-     * if it lacks nothing.
+     * Returns what this machine lacks for a {@link GuardProcess}. The methods after this one work
+     * only if it lacks nothing.
      */
     List<String> lacksForGuard() {
         return !hasProc || line("uptime").isEmpty()
@@ -181,6 +184,26 @@ public final class Host {
 
     long session() {
         return Long.parseLong(stat("self")[3]);
+    }
+
+    /** Returns the session of a process, or nothing if that has exited. */
+    OptionalLong session(long pid) {
+        String[] fields = stat(Long.toString(pid));
+        return fields.length > 3
+                ? OptionalLong.of(Long.parseLong(fields[3]))
+                : OptionalLong.empty();
+    }
+
+    /** Returns whether the kernel supports {@link #childrenOfFirstThread}. */
+    boolean listsChildren() {
+        return Files.exists(proc.resolve(FIRST_THREADS_CHILDREN));
+    }
+
+    List<Long> childrenOfFirstThread() {
+        return lines(FIRST_THREADS_CHILDREN).stream()
+                .flatMap(line -> Stream.of(line.strip().split(" ", -1)))
+                .map(Long::valueOf)
+                .toList();
     }
 
     /** Returns this process's group if it receives the terminal's Ctrl-C, and otherwise "". */

@@ -1,21 +1,24 @@
 # shellcheck shell=sh disable=SC2086,SC2013 # lists of process ids are split on purpose
-# Usage: setsid sh guard.sh JOB GRACE
+# Usage: setsid sh guard.sh JOB GRACE PARENT FOREIGN
 #
 # Stops the process tree of one command, and exits when the tree is gone. JOB is a unique word in
-# the command's environment. Times are in hundredths of a second, on the clock of /proc/uptime,
-# which also counts while the machine is suspended. Standard input is a pipe with these orders:
+# the command's environment. The process PARENT adopts the command's orphans. FOREIGN lists the
+# processes and sessions that it has besides. Times are in hundredths of a second, on the clock of
+# /proc/uptime, which also counts while the machine is suspended. Standard input is a pipe with
+# these orders:
 #
 #   started PID SESSION   the command runs as PID in this session
 #   deadline TERM KILL    send the two signals at these times, unless a new deadline arrives
 #   signal NAME [GROUP]   send a signal, except to this process group; send KILL after GRACE
 #   notice NAME           send a signal to the command alone, which goes on running
+#   adopted PID...        these are the parent's orphans, in case it dies
 #   exited                the command has exited; stop what it has left in its session
 #
 # The end of the input means that the parent has died, and acts like "signal TERM".
 # Standard output reports "ready", "expired", "leftovers PID..." and "survivors PID...".
-job=$1 grace=$2
+job=$1 grace=$2 children=$3/task/$3/children foreign=$4
 never=999999999999 poll=5 second=100
-root='' session='' group='' tree=''
+root='' session='' group='' tree='' adopted=''
 term_at=$never kill_at=$never grace_end=$never cleanup_at=$never warn_at=$never alarm_at=$never
 stopping='' terminated='' killed='' orphaned='' spare_daemons='' incomplete=''
 
@@ -58,26 +61,55 @@ find_marked() {
 # Sets $any to a pattern that matches each of the arguments.
 any_of() { IFS='|' && any="(${*:-none})" && unset IFS; }
 
-# Updates $tree. A process belongs to it if it did before, if its parent does, if it is in the
-# command's own session, or if it has JOB in its environment. Unless daemons are spared, it also
-# belongs if the leader of its session does. The fields of "stat" are the id, the name in
-# parentheses, the state, the parent, the group and the session.
+# Sets $listed to the orphans that the parent has now. It may be paused, and then reports none.
+list_orphans() {
+    listed=''
+    [ -n "$orphaned" ] || read -r listed <$children
+}
+
+# Sets $orphans to the command's orphans.
+find_orphans() {
+    list_orphans
+    orphans=''
+    [ -n "$listed$adopted" ] || return 0
+    any_of $foreign
+    matching "(^$any .*|\) . [0-9]+ [0-9]+ $any [^)]*)\$" $listed $adopted
+    for pid in $listed $adopted; do
+        case "$found " in *" $pid "*) ;; *) orphans="$orphans $pid" ;; esac
+    done
+    # Nobody updates this list any more, and ids are reused.
+    [ -z "$orphaned" ] || adopted=''
+}
+
+# Updates $tree. A process belongs to it if it did before, if its parent does, if it is an orphan or
+# in the command's own session, or if it has JOB in its environment, which is the only trace once
+# the parent has died. Unless daemons are spared, it also belongs if the leader of its session does.
+# The fields of "stat" are the id, the name in parentheses, the state, the parent, the group and the
+# session. The 20th is the number of threads.
 find_tree() {
-    alive='\) [^ZX]'
     find_marked
-    found="$found $tree" tree=unknown rounds=0
+    tree="$found $tree"
+    find_orphans
+    found="$tree $orphans" tree=unknown rounds=0
     if [ -n "$spare_daemons" ]; then
         # A daemon leaves the session, perhaps only after the command has exited.
-        matching "$alive [0-9]+ [0-9]+ $session [^)]*\$" $found
+        matching "\) . [0-9]+ [0-9]+ $session [^)]*\$" $found
     fi
     until [ "$found" = "$tree" ] || [ $((rounds += 1)) -gt 32 ]; do
         tree=$found
         any_of $tree
         sessions=${root:-none}
         [ -n "$spare_daemons" ] || sessions="($sessions|$any)"
-        matching "(^$any .*$alive|$alive ($any|[0-9]+ [0-9]+ $sessions)) [^)]*\$" [0-9]*
+        matching "(^$any .*\) .|\) . ($any|[0-9]+ [0-9]+ $sessions)) [^)]*\$" [0-9]*
     done
-    tree=$found
+    # A zombie with further threads has only lost its main thread.
+    [ -z "$found" ] || matching '\) ([^ZX]|Z( [^ )]+){16} ([2-9]|[1-9][0-9]+)) [^)]*$' $found
+    tree=$found before=$listed
+    # A process that has forked and exited during the search has left a new orphan.
+    list_orphans
+    for pid in $listed; do
+        case " $before " in *" $pid "*) ;; *) incomplete=1 ;; esac
+    done
 }
 
 # send SIGNAL [GROUP]: signals each process once, and starts the grace period.
@@ -110,6 +142,7 @@ obey() {
         ;;
     deadline) term_at=$2 kill_at=$3 ;;
     signal) send $2 $3 ;;
+    adopted) shift && adopted=$* ;;
     notice) kill -s $2 $root ;;
     exited)
         # A filter such as tee needs a moment to write the command's last output.
@@ -169,6 +202,9 @@ while :; do
     fi
     [ -n "$orphaned" ] || set_alarm $next
 done
+
+# /proc may hide a process that can still be killed.
+[ -z "$terminated" ] || kill -s KILL -- $group
 
 # Cancel the alarms.
 trap '' EXIT ALRM

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.raftctl.cli.Cli;
 import io.raftctl.process.ChildCommand.Result;
+import io.raftd.cluster.TestHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -161,5 +162,69 @@ class ChildCommandTest {
         assertThat(result.status()).isZero();
         assertThat(daemons).hasSize(1);
         assertThat(ProcessTree.running(directory.resolve("job"))).isEmpty();
+    }
+
+    private static final String HIDDEN =
+            "(env -i setsid sh -c 'echo $$ >>\"$0\"; exec sleep 300' \"$0\" &)";
+
+    /** Starts a script that writes a process id to the file {@code $0}, and awaits that. */
+    private FutureTask<Result> startAndAwait(String script, Path pids) throws IOException {
+        Files.createFile(pids);
+        FutureTask<Result> run = start(LONG, List.of("sh", "-c", script, pids.toString()));
+        await().atMost(ProcessTree.BOUND).until(() -> Files.size(pids) > 0);
+        return run;
+    }
+
+    @Test
+    void killReachesAnOrphanWithoutAMarkButNoDaemonOfAnEarlierRun() throws Exception {
+        Path daemon = directory.resolve("daemon");
+        Path worker = directory.resolve("worker");
+        try {
+            startAndAwait(HIDDEN + "; until [ -s $0 ]; do sleep 0.01; done", daemon)
+                    .get();
+            FutureTask<Result> run = startAndAwait(HIDDEN + "; sleep 300", worker);
+            left = new TimeLeft(Duration.ZERO, Duration.ZERO);
+            assertThat(run.get().expired()).isTrue();
+            assertThat(ProcessTree.running(worker)).isEmpty();
+            assertThat(ProcessTree.running(daemon)).hasSize(1);
+        } finally {
+            ProcessTree.running(daemon).forEach(ProcessHandle::destroyForcibly);
+            ProcessTree.running(worker).forEach(ProcessHandle::destroyForcibly);
+        }
+        awaitReaped(daemon);
+    }
+
+    private static void awaitReaped(Path pid) throws IOException {
+        Path entry = Path.of("/proc", Files.readString(pid).strip());
+        await().atMost(ProcessTree.BOUND).until(() -> Files.notExists(entry));
+    }
+
+    @Test
+    void orphansThatExitAreReapedWhileTheCommandRuns() throws Exception {
+        Path pid = directory.resolve("pid");
+        FutureTask<Result> run = startAndAwait("(sleep 0.1 & echo $! >$0); sleep 300", pid);
+        awaitReaped(pid);
+        left = new TimeLeft(Duration.ZERO, LONG);
+        assertThat(run.get().expired()).isTrue();
+    }
+
+    @Test
+    void processWhoseMainThreadHasExitedIsStillKilled() throws Exception {
+        TestHost.needs("python3", "-c", "import ctypes");
+        Path pid = directory.resolve("pid");
+        FutureTask<Result> run = startAndAwait("""
+                python3 -c 'import ctypes, os, threading, time
+                os.setsid()
+                threading.Thread(target=time.sleep, args=[60]).start()
+                ctypes.CDLL(None).pthread_exit(None)' &
+                until grep -q ") Z" /proc/$!/stat; do sleep 0.01; done
+                echo $! >$0; sleep 300""", pid);
+        left = new TimeLeft(Duration.ZERO, Duration.ZERO);
+        assertThat(run.get().expired()).isTrue();
+        Path threads = Path.of("/proc", Files.readString(pid).strip(), "task");
+        assertThat(threads.toFile().list())
+                .satisfiesAnyOf(
+                        list -> assertThat(list).isNull(),
+                        list -> assertThat(list).hasSizeLessThan(2));
     }
 }

@@ -92,6 +92,22 @@ class GuardScriptTest {
         assertThat(guard.onExit()).succeedsWithin(ProcessTree.BOUND);
     }
 
+    @Test
+    void reportedOrphanIsStoppedAfterTheParentHasDied() throws Exception {
+        freeSearch();
+        Process guard = startGuard();
+        Process orphan = Subprocess.of("setsid", "sleep", "300").start();
+        try {
+            try (PrintStream orders = new PrintStream(guard.getOutputStream(), true, UTF_8)) {
+                orders.println("adopted " + orphan.pid());
+            }
+            assertThat(orphan.onExit()).succeedsWithin(ProcessTree.BOUND);
+        } finally {
+            orphan.destroyForcibly();
+        }
+        assertThat(guard.onExit()).succeedsWithin(ProcessTree.BOUND);
+    }
+
     private Process start(ProcessTree tree) {
         Process command = Subprocess.of("setsid")
                 .with(tree.command("trap '' TERM"))
