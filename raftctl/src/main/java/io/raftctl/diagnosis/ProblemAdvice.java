@@ -159,13 +159,18 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
                     Step.run("leases"),
                     Step.note("if no program needs them:").command("leases", "revoke", "--empty"));
         }
-        List<String> smallest = view.members().stream()
+        Status lowest = view.members().stream()
                 .flatMap(member -> Stream.ofNullable(member.status()))
                 .min(Comparator.comparingLong(Status::getStateLimit))
-                .map(Status::getStateLimitedBy)
-                .filter(id -> !id.isEmpty())
-                .stream()
-                .toList();
+                .orElse(Status.getDefaultInstance());
+        String limiting = lowest.getStateLimitedBy();
+        if (node == null && lowest.getStateLimitedByDisk()) {
+            return List.of(Step.deed(
+                    Deed.FREE_DISK,
+                    "delete keys, or give " + limiting + " more disk space",
+                    limiting));
+        }
+        List<String> smallest = limiting.isEmpty() ? List.of() : List.of(limiting);
         return node == null
                 ? List.of(Step.manual(
                         ManualAction.ADD_MEMORY,

@@ -1,6 +1,9 @@
 package io.raftctl.log;
 
+import static java.util.Objects.requireNonNull;
+
 import io.raftctl.cli.ChangePlan;
+import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.SharedOptions;
@@ -13,22 +16,27 @@ import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
 import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.text.ManualAction;
 import io.raftd.text.Step;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /**
- * {@code raftctl log rebuild}: deletes a stopped node's damaged log. When the node starts again, it
- * fetches the log from the leader.
+ * {@code raftctl log rebuild}: sets a stopped node's damaged log aside. When the node starts again,
+ * it fetches the log from the leader.
  */
 final class LogRebuildCommand extends Verb implements Callable<Integer> {
+    private static final Duration ELECTION_POLL = Duration.ofMillis(200);
+
     private Path directory = Path.of("");
+    private @Nullable Rest answer;
 
     private boolean dryRun;
 
@@ -38,11 +46,14 @@ final class LogRebuildCommand extends Verb implements Callable<Integer> {
                 "Drop a damaged log and fetch it again",
                 "Run this on a stopped node. It asks for confirmation.",
                 "The node keeps its identity, its vote and its intact snapshots.",
+                "The damaged files move to the folder damaged, where 'raftctl recover' can use"
+                        + " them until the node has caught up.",
                 "At its next start, the node fetches the log from the leader.",
                 "The node takes no part in elections until it has caught up.",
                 "Meanwhile the other voters must form a quorum, so rebuild one node at a time.",
                 "If the readable log lists too few voters, the nodes at the endpoints decide.",
-                "Exit code 6: nothing is damaged, or the other voters are too few for a quorum.",
+                "Exit code 6: nothing is damaged, the other voters are too few for a quorum, or"
+                        + " the nodes at the endpoints have no leader.",
                 "Exit code 9: the damage is not limited to the log; see 'raftctl member"
                         + " replace'.");
         SharedOptions.dataDirectory(syntax)
@@ -82,8 +93,7 @@ final class LogRebuildCommand extends Verb implements Callable<Integer> {
                             ? ""
                             : "after index " + plan.snapshotIndex() + " ")
                     + "from the leader");
-            plan.dropped().forEach(file -> lines.add("       " + file + " is deleted"));
-            lines.add("If the other voters have no quorum, keep this log and use raftctl recover");
+            plan.dropped().forEach(file -> lines.add("       " + file + " moves to damaged/"));
             return lines;
         }
 
@@ -97,34 +107,79 @@ final class LogRebuildCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    /** Asks the endpoints whether this cluster has a leader that can supply the node's log. */
-    private boolean worksWithout(UUID cluster, String node) {
+    /** What the nodes at the endpoints say about the cluster. */
+    private enum Rest {
+        HAS_LEADER,
+        LACKS_LEADER,
+        UNREACHABLE
+    }
+
+    /** Asks once whether the cluster has a leader that can supply the log. Awaits an election. */
+    private Rest ask(UUID cluster, String node) {
+        if (answer != null) {
+            return answer;
+        }
+        answer = Rest.UNREACHABLE;
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
+        Deadline deadline = Deadline.after(globals().machine(), timeout);
         try (ClusterProbe probe = new ClusterProbe(globals())) {
-            ClusterView view =
-                    ClusterView.of(cluster, probe.statuses(timeout), ClusterView.LAG_BY_TIME);
-            return cluster.equals(view.clusterId())
-                    && view.leader() != null
-                    && !node.equals(view.leader());
+            while (true) {
+                ClusterView view =
+                        ClusterView.of(cluster, probe.statuses(timeout), ClusterView.LAG_BY_TIME);
+                answer = judge(view, cluster, node);
+                if (answer != Rest.LACKS_LEADER || deadline.isOver()) {
+                    break;
+                }
+                Deadline.after(globals().machine(), ELECTION_POLL).sleep();
+            }
         } catch (Failure e) {
+            if (e.code() == ErrorCode.INTERRUPTED) {
+                throw e;
+            }
             if (!globals().format().isJson()) {
                 globals().say("Cannot ask the cluster: " + e.problem());
             }
-            return false;
         }
+        return answer;
+    }
+
+    private static Rest judge(ClusterView view, UUID cluster, String node) {
+        if (!cluster.equals(view.clusterId())
+                || view.members().stream().noneMatch(NodeView::isReachable)) {
+            return Rest.UNREACHABLE;
+        }
+        return view.leader() == null || node.equals(view.leader())
+                ? Rest.LACKS_LEADER
+                : Rest.HAS_LEADER;
+    }
+
+    private Failure noLeader(String node) {
+        return new Failure(ErrorCode.REFUSED, "the cluster has no leader that could supply the log")
+                .withDetails(
+                        List.of("the log of " + node + " may have the only copy of some writes"))
+                .withNext(
+                        Step.of("start the other voters, and run this command again"),
+                        Step.note("if too many are lost for good:")
+                                .command("recover", "survey", "--data-dir", directory.toString()));
     }
 
     @Override
     public Integer call() {
         try (LogMaintenance log =
                 LogMaintenance.open(directory, globals().delayedProgress(), dryRun)) {
-            LogMaintenance.Rebuild plan = log.planRebuild(this::worksWithout);
+            LogMaintenance.Rebuild plan =
+                    log.planRebuild((cluster, node) -> ask(cluster, node) == Rest.HAS_LEADER);
             RebuildDocument document =
                     new RebuildDocument(plan, dryRun, SuggestedCommands.of(globals()));
             if (!plan.inProgress()) {
+                String node = requireNonNull(plan.node());
+                Rest rest = ask(requireNonNull(plan.cluster()), node);
+                if (rest == Rest.LACKS_LEADER) {
+                    throw noLeader(node);
+                }
                 String question = "Drop the log of " + plan.node() + " in " + directory + "?";
                 new ChangePlan(question, document.consequences())
-                        .carryOut(globals(), dryRun, log::drop);
+                        .carryOut(globals(), dryRun, () -> log.drop(rest == Rest.HAS_LEADER));
             }
             globals().output().print(document);
             if (plan.inProgress() && !globals().format().isJson()) {

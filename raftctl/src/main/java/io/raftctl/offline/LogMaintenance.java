@@ -4,6 +4,7 @@ import io.raftd.files.ByteMeters;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.model.Snapshot;
+import io.raftd.storage.Identity;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.offline.LogRebuild;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Repairs or rebuilds the log of a stopped node. A repair cuts off an incomplete last write. A
- * rebuild deletes the log, so that the node fetches it again from the leader. The data directory
+ * rebuild sets the log aside, so that the node fetches it again from the leader. The data directory
  * stays locked until this object is closed.
  */
 public final class LogMaintenance implements Closeable {
@@ -52,13 +53,14 @@ public final class LogMaintenance implements Closeable {
      * The plan of a rebuild.
      *
      * @param node the node's id, or null if the directory has no valid identity file
-     * @param inProgress whether an earlier rebuild has already deleted the log, so that there is
+     * @param inProgress whether an earlier rebuild has already set the log aside, so that there is
      *     nothing to do
-     * @param dropped the files to delete
+     * @param dropped the files to set aside
      * @param snapshotIndex the index of the newest valid snapshot. The new log starts after this
      *     index, or at index 1 if the value is null.
      */
     public record Rebuild(
+            @Nullable UUID cluster,
             @Nullable String node,
             boolean inProgress,
             List<String> damage,
@@ -159,7 +161,9 @@ public final class LogMaintenance implements Closeable {
         };
         planned = found;
         Snapshot basis = found.basis();
+        Identity identity = guarded(() -> Identity.read(files));
         return new Rebuild(
+                identity == null ? null : identity.cluster(),
                 found.node(),
                 inProgress,
                 DirectoryDamage.describe(found.damage()),
@@ -167,10 +171,14 @@ public final class LogMaintenance implements Closeable {
                 basis == null ? null : (Long) basis.index());
     }
 
-    /** Deletes the files that {@link #planRebuild} reports. */
-    public void drop() {
+    /**
+     * Sets aside the files that {@link #planRebuild} reports.
+     *
+     * @param hasLeader whether the cluster is known to work without them
+     */
+    public void drop(boolean hasLeader) {
         guarded(() -> {
-            Objects.requireNonNull(planned, "no rebuild is planned").run(files);
+            Objects.requireNonNull(planned, "no rebuild is planned").run(files, hasLeader);
             return true;
         });
         try {

@@ -54,7 +54,8 @@ public final class StoppedArchive extends ArchiveFiles implements Closeable {
         return StoppedDirectory.translated(directory, () -> {
             DiskFiles files = StoppedDirectory.openToRead(directory, meters);
             try {
-                DataFiles usable = StartPreview.of(files);
+                DataFiles usable =
+                        whole ? StartPreview.withMostData(files) : StartPreview.of(files);
                 OfflineReplica replica = OfflineReplica.read(usable);
                 SnapshotPoint end = replica.end();
                 long last = whole && end != null ? end.index() : replica.committedIndex();

@@ -161,7 +161,8 @@ final class RecoverApply implements AutoCloseable {
             node = identity.node();
         } else {
             SurveyedNode survivor = survivor(identity);
-            replica = checkUnchanged(survivor, OfflineReplica.read(StartPreview.of(files)));
+            replica =
+                    checkUnchanged(survivor, OfflineReplica.read(StartPreview.withMostData(files)));
             action = survivor.equals(instructions.chosen) ? Action.FOUND : Action.LEAVE;
             if (!files.list(reset.folder()).isEmpty()) {
                 throw new DirectoryException(
@@ -270,7 +271,7 @@ final class RecoverApply implements AutoCloseable {
      */
     void execute() {
         StoppedDirectory.translated(dataDir, () -> {
-            replace(action == Action.FOUND ? replayed(StartPreview.of(files)) : null);
+            replace(action == Action.FOUND ? replayed(StartPreview.withMostData(files)) : null);
             return action;
         });
     }
@@ -300,7 +301,7 @@ final class RecoverApply implements AutoCloseable {
 
     private StateMachine replayMoved() throws IOException {
         try (DiskFiles moved = StoppedDirectory.openToRead(backup(), meters)) {
-            DataFiles old = StartPreview.of(moved);
+            DataFiles old = StartPreview.withMostData(moved);
             replica = checkUnchanged(instructions.chosen, OfflineReplica.read(old));
             return replayed(old);
         }

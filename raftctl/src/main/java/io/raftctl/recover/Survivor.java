@@ -181,7 +181,7 @@ record Survivor(
                     directory + " has no data: " + identity.node() + " never joined a cluster",
                     "survey the other nodes, and plan without this one");
         }
-        OfflineReplica stored = OfflineReplica.read(StartPreview.of(files));
+        OfflineReplica stored = OfflineReplica.read(StartPreview.withMostData(files));
         HardState hardState = stored.hardState();
         Snapshot snapshot = stored.snapshot();
         return new Survivor(

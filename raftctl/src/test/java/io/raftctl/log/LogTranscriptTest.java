@@ -9,6 +9,7 @@ import io.raftd.protocol.wire.DiskUsage;
 import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
+import io.raftd.testing.FreePorts;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -92,7 +93,7 @@ class LogTranscriptTest {
     @Test
     void verifiesAndRepairsLogOfStoppedNode() throws IOException {
         Path data = SampleLog.stoppedMember(dir.resolve("data"));
-        Cli cli = confirming(new Cli());
+        Cli cli = confirming(new Cli().with("RAFTCTL_ENDPOINTS", "127.0.0.1:" + FreePorts.one()));
         String verify = "log verify --data-dir ~/data";
         String repair = "log repair --data-dir ~/data";
         String rebuild = "log rebuild --data-dir ~/data";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.Cli.Result;
+import io.raftctl.cli.FakeCluster;
 import io.raftctl.offline.SampleLog;
 import io.raftd.storage.DataDirectory;
 import io.raftd.testing.FreePorts;
@@ -30,6 +31,7 @@ class RepairAndRebuildTest {
     private Path dir;
 
     private Path data = Path.of("");
+    private String endpoints = "127.0.0.1:" + FreePorts.one();
 
     @BeforeEach
     void stoppedNode() throws IOException {
@@ -40,7 +42,7 @@ class RepairAndRebuildTest {
         String[] words = new String[4 + options.length];
         System.arraycopy(new String[] {"log", verb, "--data-dir", data.toString()}, 0, words, 0, 4);
         System.arraycopy(options, 0, words, 4, options.length);
-        return new Cli().run(words);
+        return new Cli().with("RAFTCTL_ENDPOINTS", endpoints).run(words);
     }
 
     private void write(long offset, byte... bytes) throws IOException {
@@ -129,7 +131,9 @@ class RepairAndRebuildTest {
         assertThat(plan.exit()).isZero();
         assertThat(plan.out())
                 .startsWith("Now    n1 is damaged")
-                .contains("After  n1 fetches all entries from the leader\n", FILE + " is deleted");
+                .contains(
+                        "After  n1 fetches all entries from the leader\n",
+                        FILE + " moves to damaged/");
         assertThat(segments()).hasSize(1);
         Result asked = run("rebuild");
         assertThat(asked.exit()).isEqualTo(2);
@@ -183,13 +187,29 @@ class RepairAndRebuildTest {
     void rebuildRefusesWithoutAQuorumOfOthers() throws IOException {
         data = SampleLog.stoppedNode(dir.resolve("alone"));
         write(FIRST_RECORD + 200, (byte) 1, (byte) 2, (byte) 3);
-        Result result = run("rebuild", "--yes", "-e", "127.0.0.1:" + FreePorts.one());
+        Result result = run("rebuild", "--yes");
         assertThat(result.exit()).isEqualTo(6);
         assertThat(result.err()).contains("next: if the cluster has more voters");
         String ways = "raftctl recover survey --data-dir";
         assertThat(result.err()).contains("only voter", ways, "snapshot restore FILE");
         assertThat(run("repair", "--yes").err()).contains("only voter", ways);
         assertThat(segments()).hasSize(1);
+    }
+
+    @Test
+    void rebuildRefusesWhileTheClusterHasNoLeader() throws IOException {
+        damage();
+        try (FakeCluster cluster = new FakeCluster(List.of("n2", "n3"))) {
+            cluster.named(SampleLog.CLUSTER);
+            endpoints = cluster.endpoints();
+            cluster.leader("");
+            Result result = run("rebuild", "--yes", "--timeout", "1s");
+            assertThat(result.exit()).as("%s", result).isEqualTo(6);
+            assertThat(result.err()).contains("no leader", "raftctl recover survey --data-dir");
+            assertThat(segments()).hasSize(1);
+            cluster.leader("n2");
+            assertThat(run("rebuild", "--yes").exit()).isZero();
+        }
     }
 
     @Test

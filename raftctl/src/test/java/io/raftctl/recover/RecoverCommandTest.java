@@ -17,6 +17,7 @@ import io.raftd.storage.DataDirectory;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.DiskFiles;
+import io.raftd.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -236,6 +237,20 @@ class RecoverCommandTest {
         Result applied = apply(plan, n1, "--yes");
         assertThat(applied.exit()).as("%s", applied).isZero();
         assertThat(content(old())).isEqualTo(before);
+        assertNewCluster(plan, intact);
+    }
+
+    @Test
+    void recoversFromTheLogThatARebuildHasSetAside() throws IOException {
+        flip(n1.resolve("log/00000000000000000001.log"), 4096 + 600);
+        int intact = run("recover", "survey", "--data-dir", n1)
+                .json()
+                .get("lastIndex")
+                .getAsInt();
+        succeed("log", "rebuild", "--data-dir", n1, "--yes", "-e", "127.0.0.1:" + FreePorts.one());
+        Path plan = dir.resolve("plan");
+        succeed("recover", "plan", survey(n1), "-o", plan);
+        assertThat(apply(plan, n1, "--yes").exit()).isZero();
         assertNewCluster(plan, intact);
     }
 

@@ -109,7 +109,12 @@ public final class StateCodec {
 
     /** Returns the serialized size of a table's items. */
     static long itemBytes(KeyTable table) {
-        return table.bytes() + table.size() * (ITEM_BYTES - Pair.OVERHEAD);
+        return itemBytes(table.size(), table.bytes());
+    }
+
+    /** Returns the same for so many keys, which take this much of the heap. */
+    public static long itemBytes(long keys, long heapBytes) {
+        return heapBytes + keys * (ITEM_BYTES - Pair.OVERHEAD);
     }
 
     /** Writes the store. Flushes the stream but does not close it. */

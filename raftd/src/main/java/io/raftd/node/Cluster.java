@@ -45,7 +45,8 @@ final class Cluster {
             DiskQueue disk,
             Supplier<LostFiles.Listener> files,
             long now) {
-        health = new MemberHealth(raft, disk.watch(), options.settings().patience());
+        health = new MemberHealth(
+                raft, disk.watch(), ports.space()::capacity, options.settings().patience());
         this.id = id;
         this.raft = raft;
         address = new OwnAddress(raft, options);
@@ -53,7 +54,8 @@ final class Cluster {
         machine = new AppliedState(ports.machine(), snapshot == null ? 0 : snapshot.index());
         capabilities =
                 new MemberCapabilities(raft.self(), options.capabilities(), raft.configuration());
-        limit = new StateLimit(raft, machine, options.state(), capabilities::lowestLimit);
+        limit = new StateLimit(
+                raft, machine, options.state(), capabilities::lowestLimit, health::diskLimit);
         maintenance = new Maintenance(raft, machine, limit, ports.space(), health, now);
         writes = new WriteQueue(raft, machine, health, options, now);
         pressure = new DiskPressure(ports.space(), disk, raft, machine);

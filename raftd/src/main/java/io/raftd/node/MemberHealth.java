@@ -1,5 +1,6 @@
 package io.raftd.node;
 
+import io.raftd.node.port.DiskCapacity;
 import io.raftd.node.port.PeerHealth;
 import io.raftd.quorum.Fitness;
 import io.raftd.raft.PeerView;
@@ -10,6 +11,7 @@ import io.raftd.raft.model.ReplicaId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Keeps what the members report of their health, and adds what the leader sees of them. */
 final class MemberHealth {
@@ -18,14 +20,17 @@ final class MemberHealth {
     private final Raft raft;
     private final long patience;
     private final DiskWatch disk;
+    private final Supplier<DiskCapacity> ownCapacity;
     private final Map<ReplicaId, PeerHealth> reports = new HashMap<>();
     private long now;
     private long connectingUntil;
 
     private long leastHorizon;
+    private DiskLimit diskLimit = DiskLimit.NONE;
     private long reviewedAt;
 
-    MemberHealth(Raft raft, DiskWatch disk, long patience) {
+    MemberHealth(Raft raft, DiskWatch disk, Supplier<DiskCapacity> ownCapacity, long patience) {
+        this.ownCapacity = ownCapacity;
         this.patience = patience;
         reviewedAt = disk.now();
         this.raft = raft;
@@ -33,13 +38,23 @@ final class MemberHealth {
         raft.priorities().judgeSuccessorsBy(voter -> view().voters().canLead(voter));
     }
 
-    void advance(long time) {
+    void advance(long time, AppliedState machine) {
         now = time;
         if (now - reviewedAt >= REVIEW_INTERVAL) {
             reviewedAt = now;
             long fsync = fsyncOfQuorum();
             leastHorizon = 2 * fsync + Math.min(2 * fsync, patience / 4);
+            diskLimit = DiskLimit.of(
+                    raft.configuration(), this::capacity, machine.state().storedBytes());
         }
+    }
+
+    DiskCapacity capacity(ReplicaId replica) {
+        return replica.equals(raft.self()) ? ownCapacity.get() : report(replica).capacity();
+    }
+
+    DiskLimit diskLimit() {
+        return diskLimit;
     }
 
     /** Gives the members of a new configuration until this time to connect to each other. */

@@ -254,7 +254,7 @@ public final class Node {
         diskWatch.advance(now);
         if (cluster != null) {
             cluster.raft.advance(now, wallMillis);
-            cluster.health.advance(now);
+            cluster.health.advance(now, cluster.machine);
             cluster.writes.advance(now);
             cluster.pressure.advance(now, cluster.snapshots, cluster.repair.status());
         }

@@ -3,6 +3,7 @@ package io.raftd.node;
 import io.raftd.names.MemberState;
 import io.raftd.names.TransferResult;
 import io.raftd.node.autopilot.Task;
+import io.raftd.node.port.DiskCapacity;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.node.port.SnapshotWork;
 import io.raftd.raft.Backlog;
@@ -169,6 +170,7 @@ public record NodeStatus(
             boolean diverged,
             long diskStalledMs,
             long fsyncTime,
+            DiskCapacity capacity,
             LostFiles lostFiles,
             @Nullable Advice hint) {}
 
@@ -220,13 +222,21 @@ public record NodeStatus(
      * The heap usage and limits of the replicated state.
      *
      * @param bytes the estimated current size
-     * @param maxBytes the lowest of the members' size limits
+     * @param maxBytes the lowest limit that a member has for its heap
      * @param twiceBytes the largest size at which two copies of the state fit into this node's heap
      * @param full whether less than 1 % is left of what the state may grow to
      * @param limitedBy the member whose limit applies, or "" unless others allow more
+     * @param diskBytes the limit that the members' disks set
+     * @param restoreBytes the size of the largest snapshot that those disks let a restore bring
      */
     public record StateSize(
-            long bytes, long maxBytes, long twiceBytes, boolean full, String limitedBy) {}
+            long bytes,
+            long maxBytes,
+            long twiceBytes,
+            boolean full,
+            String limitedBy,
+            long diskBytes,
+            long restoreBytes) {}
 
     /**
      * Unfinished work that the node holds in memory.

@@ -10,6 +10,7 @@ import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import java.util.ArrayDeque;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The state may have become large before the current limit took effect, for example before a
  * node with a smaller heap joined. The leader assumes that this has happened if the data is more
  * than 1/16 over the limit. The state may then grow to twice the limit. However, a limit that an
- * operator has set on the leader itself is never doubled.
+ * operator has set on the leader itself is never doubled, and nor is the {@link DiskLimit}.
  */
 final class StateLimit {
     /**
@@ -43,6 +44,7 @@ final class StateLimit {
     private final AppliedState machine;
     private final StateBudget own;
     private final LongFunction<MemberCapabilities.Limit> others;
+    private final Supplier<DiskLimit> disks;
 
     /**
      * The extra space reserved for unanswered commands, oldest first. A command needs such space if
@@ -68,14 +70,16 @@ final class StateLimit {
             Raft raft,
             AppliedState machine,
             StateBudget own,
-            LongFunction<MemberCapabilities.Limit> others) {
+            LongFunction<MemberCapabilities.Limit> others,
+            Supplier<DiskLimit> disks) {
         this.raft = raft;
         this.machine = machine;
         this.own = own;
         this.others = others;
+        this.disks = disks;
     }
 
-    /** Returns the limit that applies, which is the lowest limit of any member. */
+    /** Returns the lowest limit that any member has for its heap. */
     long maxBytes() {
         return Math.min(own.maxBytes(), lowest().bytes());
     }
@@ -87,8 +91,25 @@ final class StateLimit {
     NodeStatus.StateSize size() {
         long state = machine.state().heapBytes();
         long most = limitForGrowth(state, maxBytes());
+        // The old snapshot stays while the log and a new snapshot each hold the restored keys.
+        long restore = Math.max(0, disks.get().bytes() - storedBytes() / 2);
         return new NodeStatus.StateSize(
-                state, maxBytes(), own.twiceBytes(), state > most - most / 100, lowest().node());
+                state,
+                maxBytes(),
+                own.twiceBytes(),
+                state > most - most / 100,
+                diskBytes() < maxBytes() ? disks.get().node() : lowest().node(),
+                diskBytes(),
+                restore);
+    }
+
+    /** Returns the disks' limit in bytes of heap, of which a key takes more than of a snapshot. */
+    private long diskBytes() {
+        return disks.get().bytes() + machine.state().heapBytes() - storedBytes();
+    }
+
+    private long storedBytes() {
+        return Math.min(machine.state().storedBytes(), machine.state().heapBytes());
     }
 
     /**
@@ -157,7 +178,7 @@ final class StateLimit {
 
     private long limitForGrowth(long state, long max) {
         boolean chosen = own.chosen() && own.maxBytes() == max;
-        return chosen || !predatesLimit(state, max) ? max : 2 * max;
+        return Math.min(chosen || !predatesLimit(state, max) ? max : 2 * max, diskBytes());
     }
 
     private long limitWithoutGrowth(long state, long max) {
@@ -188,6 +209,13 @@ final class StateLimit {
     }
 
     private Advice message(long state, long max) {
+        DiskLimit disk = disks.get();
+        if (diskBytes() == limitForGrowth(state, max)) {
+            return Advice.of(
+                    "the state is full: it uses " + Phrases.sizeOf(state, diskBytes())
+                            + ", which is all that the disk of " + disk.node() + " can hold",
+                    "delete keys, or give " + disk.node() + " more disk space");
+        }
         String node = lowest().node();
         return Advice.of(
                 "the state is full: it uses " + Phrases.sizeOf(state, max)

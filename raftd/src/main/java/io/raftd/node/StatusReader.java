@@ -5,6 +5,7 @@ import io.raftd.node.NodeStatus.LogPosition;
 import io.raftd.node.NodeStatus.PendingWork;
 import io.raftd.node.NodeStatus.StateSize;
 import io.raftd.node.autopilot.Task;
+import io.raftd.node.port.DiskCapacity;
 import io.raftd.raft.PeerView;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.ReplicaId;
@@ -49,12 +50,15 @@ final class StatusReader {
                                 options.state().maxBytes(),
                                 options.state().twiceBytes(),
                                 false,
-                                "")),
+                                "",
+                                DiskCapacity.UNLIMITED,
+                                DiskCapacity.UNLIMITED)),
                 new NodeStatus.Alarms(
                         joining.isDiskFull(),
                         false,
                         disk.stalledMs(),
                         disk.fsyncTime(),
+                        DiskCapacity.UNKNOWN,
                         LostFiles.NONE,
                         joining.hint()),
                 PendingWork.NONE,
@@ -98,6 +102,7 @@ final class StatusReader {
                         raft.hasDiverged(),
                         disk.stalledMs(),
                         disk.fsyncTime(),
+                        c.health.capacity(raft.self()),
                         c.repair.status(),
                         null),
                 new PendingWork(c.requests.bytes(), c.requests.reads(), raft.backlog()),

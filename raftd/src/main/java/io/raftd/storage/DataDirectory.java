@@ -1,6 +1,7 @@
 package io.raftd.storage;
 
 import io.raftd.node.port.Archive;
+import io.raftd.node.port.DiskCapacity;
 import io.raftd.node.port.DiskPlan;
 import io.raftd.node.port.FileCheck;
 import io.raftd.node.port.RecoveredState;
@@ -259,7 +260,7 @@ public final class DataDirectory implements Storage, StorageRepair, StorageSpace
             throw new IllegalStateException("only a damaged directory can be rebuilt");
         }
         identity.change(disk, Identity::withoutLog);
-        LogReplacement.setAside(disk);
+        LogReplacement.giveUpAll(disk);
         // A history that cannot be cleared is only shorter, and the node reports that itself.
         DirectoryRecovery recovery = recovery(new ArrayList<>());
         recovery.clearHistory(history);
@@ -345,10 +346,12 @@ public final class DataDirectory implements Storage, StorageRepair, StorageSpace
         if (!entries.isEmpty()) {
             Entry last = entries.getLast();
             checkTerm(last.term(), last);
+            room.survey().expectEntries();
             identity.admit(disk, featureLevel(entries));
             into.append(entries);
         }
         if (Boolean.FALSE.equals(rebuilding)) {
+            disk.releaseAside();
             identity.change(disk, Identity::rebuilt);
         }
     }
@@ -560,6 +563,11 @@ public final class DataDirectory implements Storage, StorageRepair, StorageSpace
     public DiskPlan plan(long snapshotBytes) {
         reservations.survey().expectOwn(snapshotBytes);
         return reservations.survey().plan();
+    }
+
+    @Override
+    public DiskCapacity capacity() {
+        return room.survey().capacity();
     }
 
     /** Publishes the log's usage. Some of its space is kept for {@link FsyncMark}s. */

@@ -86,6 +86,8 @@ final class DirectoryRecovery {
         if (identity.get().rebuilding()) {
             notes.add("the log is being rebuilt from the other nodes;"
                     + " this node does not vote until that is done");
+        } else {
+            disk.releaseAside();
         }
         @Nullable
         LogRecovery recovery = identity.get().rebuilding()

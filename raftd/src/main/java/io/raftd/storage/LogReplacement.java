@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The steps by which a replica gives up a damaged log, to fetch it again from its cluster. A node
  * takes them as it starts, and {@code raftctl log rebuild} while the node is stopped.
+ *
+ * <p>Until a leader has shown that the cluster has the data, the damaged files may hold the only
+ * copy of a write. So they move to {@link DirectoryLayout#DAMAGED}, where a recovery finds them.
  */
 public final class LogReplacement {
     /** The advice given when no other node can supply the lost data. */
@@ -94,15 +97,35 @@ public final class LogReplacement {
         return files;
     }
 
-    /**
-     * Moves the log and the snapshots to {@link DirectoryLayout#DAMAGED}, in place of the files of
-     * an earlier rebuild. The replica must be marked as rebuilding.
-     */
-    static void setAside(FailStopFiles disk) {
+    /** Gives up the log and the snapshots, as a leader has allowed. See {@link #giveUp}. */
+    static void giveUpAll(FailStopFiles disk) {
+        giveUp(disk, segmentsAndSnapshots(disk), true);
+    }
+
+    private static List<String> segmentsAndSnapshots(FailStopFiles disk) {
         List<String> files = segments(disk);
         disk.list(DirectoryLayout.SNAPSHOTS)
                 .forEach(name -> files.add(DirectoryLayout.SNAPSHOTS + "/" + name));
-        setAside(disk, files);
+        return files;
+    }
+
+    /**
+     * Moves files of a replica that is marked as rebuilding to {@link DirectoryLayout#DAMAGED}.
+     *
+     * @param hasLeader whether the cluster works without them, so that they may be deleted if the
+     *     disk is too full for the move
+     */
+    public static void giveUp(FailStopFiles disk, List<String> files, boolean hasLeader) {
+        try {
+            disk.keepAside(files);
+        } catch (StorageFailure notMoved) {
+            if (!hasLeader || !notMoved.isFull()) {
+                throw notMoved;
+            }
+            segmentsAndSnapshots(disk).stream()
+                    .filter(files::contains)
+                    .forEach(file -> delete(disk, file));
+        }
     }
 
     /** Moves files to {@link DirectoryLayout#DAMAGED}, or deletes them if the disk is too full. */
@@ -117,15 +140,14 @@ public final class LogReplacement {
         }
     }
 
-    public static void delete(FailStopFiles disk, String file) {
+    static void delete(FailStopFiles disk, String file) {
         disk.delete(file);
         disk.fsyncDirectory(file.substring(0, file.indexOf('/')));
     }
 
     /**
-     * Returns the newest intact snapshot, or null if there is none. Deletes any newer snapshots
-     * that are damaged. Their data is lost, so call this only for a replica that is already marked
-     * as rebuilding.
+     * Returns the newest intact snapshot, or null if there is none. Gives up any newer snapshots
+     * that are damaged, so call this only for a replica that is already marked as rebuilding.
      */
     static @Nullable Snapshot newestIntact(FailStopFiles disk, UUID cluster, List<String> notes) {
         SnapshotScan scan = new SnapshotScan(disk, cluster);
@@ -139,16 +161,16 @@ public final class LogReplacement {
             if (defect.kind() == Kind.FOREIGN) {
                 throw defect.failure();
             }
-            notes.add(defect + "; removed");
-            delete(disk, stored.file());
+            notes.add(defect + "; moved to " + DirectoryLayout.DAMAGED);
+            giveUp(disk, List.of(stored.file()), false);
         }
         return null;
     }
 
     /**
      * Reads the log of a replica that is marked as rebuilding. If the log is damaged or its start
-     * is missing, deletes the log and returns null. Deleting is safe, because a replica that is
-     * marked as rebuilding does not vote until it has fetched the missing entries.
+     * is missing, gives up the log and returns null. That is safe, because a replica that is marked
+     * as rebuilding does not vote until it has fetched the missing entries.
      */
     static @Nullable LogRecovery usable(
             FailStopFiles disk,
@@ -164,9 +186,12 @@ public final class LogReplacement {
             }
         }
         List<String> files = segments(disk);
-        files.forEach(file -> delete(disk, file));
-        notes.add(DirectoryLayout.LOG + ": started a new log"
-                + (files.isEmpty() ? "" : "; removed " + String.join(", ", files)));
+        String note = DirectoryLayout.LOG + ": started a new log";
+        if (!files.isEmpty()) {
+            giveUp(disk, files, false);
+            note += "; moved " + String.join(", ", files) + " to " + DirectoryLayout.DAMAGED;
+        }
+        notes.add(note);
         return null;
     }
 }

@@ -2,6 +2,7 @@ package io.raftd.transport;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 
+import io.raftd.node.port.DiskCapacity;
 import io.raftd.node.port.PeerHealth;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
@@ -22,6 +23,8 @@ final class HealthCodec {
         Health.Builder wire = Health.newBuilder()
                 .setDiskStalled(health.diskStalled())
                 .setFsyncNs(health.fsyncTime())
+                .setDiskAlone(health.capacity().alone())
+                .setDiskShared(health.capacity().shared())
                 .addAllUnreached(health.unreached().stream().map(Uuids::bytes).toList());
         health.connections()
                 .forEach(m -> wire.addConnectionsBuilder()
@@ -41,6 +44,9 @@ final class HealthCodec {
             return new PeerHealth(
                     wire.getDiskStalled(),
                     wire.getFsyncNs(),
+                    wire.getDiskAlone() > 0 && wire.getDiskShared() > 0
+                            ? new DiskCapacity(wire.getDiskAlone(), wire.getDiskShared())
+                            : DiskCapacity.UNKNOWN,
                     wire.getUnreachedList().stream().map(Uuids::uuid).collect(Collectors.toSet()),
                     wire.getConnectionsList().stream()
                             .map(c -> new Member(

@@ -253,6 +253,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         Frame health = HealthCodec.encode(PeerHealth.of(
                 alarms.diskStalledMs() > 0,
                 alarms.fsyncTime(),
+                alarms.capacity(),
                 problems().keySet(),
                 connections()));
         peers.forEach((peer, link) -> {

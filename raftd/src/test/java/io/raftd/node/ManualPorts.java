@@ -1,6 +1,7 @@
 package io.raftd.node;
 
 import io.raftd.node.port.BootstrapMessage;
+import io.raftd.node.port.DiskCapacity;
 import io.raftd.node.port.DiskPlan;
 import io.raftd.node.port.FileCheck;
 import io.raftd.node.port.Input;
@@ -176,6 +177,11 @@ final class ManualPorts {
                     .skip(bytes / SEGMENT_BYTES)
                     .findFirst()
                     .orElse(Long.MAX_VALUE);
+        }
+
+        @Override
+        public DiskCapacity capacity() {
+            return DiskCapacity.UNKNOWN;
         }
 
         @Override

@@ -5,6 +5,7 @@ import static io.raftd.raft.PlainMessages.appendReply;
 import static io.raftd.raft.PlainMessages.timeoutNow;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.node.port.DiskCapacity;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.MembershipChange;
 import io.raftd.node.port.MembershipChange.AddLearner;
@@ -84,7 +85,7 @@ class MembershipChangesTest {
         raft = new Raft(N1, settings, bound -> 0, stored, 0);
         changes = new MembershipChanges(
                 raft,
-                new MemberHealth(raft, new DiskWatch(1, 0), 1),
+                new MemberHealth(raft, new DiskWatch(1, 0), () -> DiskCapacity.UNKNOWN, 1),
                 level -> null,
                 () -> new Refusal(Reason.NOT_LEADER, "n2 leads", SECOND));
     }

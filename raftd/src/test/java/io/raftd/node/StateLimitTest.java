@@ -46,6 +46,7 @@ class StateLimitTest {
     private final SizedMachine state = new SizedMachine();
     private final AppliedState machine = new AppliedState(state, 0);
     private long others = Long.MAX_VALUE;
+    private DiskLimit disks = DiskLimit.NONE;
 
     /** A fake state machine. The test sets its size, and how much each command would add. */
     private static final class SizedMachine implements StateMachine {
@@ -117,7 +118,8 @@ class StateLimitTest {
                         raft,
                         machine,
                         budget,
-                        state -> new MemberCapabilities.Limit(others, "", false))
+                        state -> new MemberCapabilities.Limit(others, "", false),
+                        () -> disks)
                 .refusal(
                         new Input.Propose(new byte[(int) Math.max(10, growth)], new Ignored()),
                         pending,
@@ -163,6 +165,18 @@ class StateLimitTest {
         assertThat(refused(MAX + MIB, 0)).isEqualTo(Reason.STATE_FULL);
     }
 
+    @Case("S51")
+    @Test
+    void diskLimitsGrowthAndIsNeverDoubled() {
+        disks = new DiskLimit(4 * MIB, "n2");
+        assertThat(refused(3 * MIB, 1000)).isNull();
+        for (long state : List.of(4 * MIB, 5 * MIB, MAX + 2 * MIB)) {
+            assertThat(refused(state, 1000)).isEqualTo(Reason.STATE_FULL);
+            assertThat(refused(state, 0)).isNull();
+            assertThat(refused(state, -1000)).isNull();
+        }
+    }
+
     @Test
     void deletesAlwaysWork() {
         assertThat(refused(MAX + MIB, -100)).isNull();
@@ -193,7 +207,11 @@ class StateLimitTest {
     void isFullOnlyWhereWritesAreRefused() {
         StateBudget budget = new StateBudget(MAX, false, MAX);
         StateLimit limit = new StateLimit(
-                raft, machine, budget, state -> new MemberCapabilities.Limit(others, "", false));
+                raft,
+                machine,
+                budget,
+                state -> new MemberCapabilities.Limit(others, "", false),
+                () -> disks);
         state.heapBytes = MAX - MIB;
         assertThat(limit.size().full()).isFalse();
         state.heapBytes = MAX - 1000;

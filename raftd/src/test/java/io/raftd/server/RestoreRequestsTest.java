@@ -11,6 +11,7 @@ import com.google.protobuf.ByteString;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.node.NodeStatus.StateSize;
+import io.raftd.node.port.DiskCapacity;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.Uuids;
@@ -79,8 +80,28 @@ class RestoreRequestsTest {
         expect(client, 1, ErrorCode.TOO_LARGE);
     }
 
+    @Test
+    void refusesRestoreThatTheDisksCannotHold() {
+        StateSize now = new StateSize(0, 1 << 30, 1 << 30, false, "", 9 << 20, 9 << 20);
+        Restore.Begin.Builder begin = Restore.Begin.newBuilder().setItems(10).setBytes(10 << 20);
+        assertThat(RestoreRequests.excess(step().setBegin(begin).build(), now))
+                .asString()
+                .contains("the disks have space for only 9");
+        assertThat(RestoreRequests.excess(
+                        step().setBegin(begin.setItems(50_000)).build(), now))
+                .as("small keys take less of the disk than of the heap")
+                .isNull();
+    }
+
     private static StateSize size(long mib, long maxMib, long twiceMib) {
-        return new StateSize(mib << 20, maxMib << 20, twiceMib << 20, false, "");
+        return new StateSize(
+                mib << 20,
+                maxMib << 20,
+                twiceMib << 20,
+                false,
+                "",
+                DiskCapacity.UNLIMITED,
+                DiskCapacity.UNLIMITED);
     }
 
     @Test

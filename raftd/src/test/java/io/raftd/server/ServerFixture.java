@@ -19,6 +19,7 @@ import io.raftd.names.MemberState;
 import io.raftd.node.LostFiles;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.LogPosition;
+import io.raftd.node.port.DiskCapacity;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.LinkStatus;
 import io.raftd.protocol.ErrorCode;
@@ -270,9 +271,22 @@ final class ServerFixture {
                         16,
                         0xbeefL,
                         1234,
-                        new NodeStatus.StateSize(100 << 20, 200 << 20, 200 << 20, false, "")),
+                        new NodeStatus.StateSize(
+                                100 << 20,
+                                200 << 20,
+                                200 << 20,
+                                false,
+                                "",
+                                DiskCapacity.UNLIMITED,
+                                DiskCapacity.UNLIMITED)),
                 new NodeStatus.Alarms(
-                        diskFull, diverged, diskStalledMs, 0, lostFiles, Advice.of("a hint")),
+                        diskFull,
+                        diverged,
+                        diskStalledMs,
+                        0,
+                        DiskCapacity.UNKNOWN,
+                        lostFiles,
+                        Advice.of("a hint")),
                 NodeStatus.PendingWork.NONE,
                 NodeStatus.Lifecycle.MANUAL);
     }

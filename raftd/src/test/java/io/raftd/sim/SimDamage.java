@@ -159,7 +159,7 @@ public final class SimDamage {
 
     private void rebuild() {
         try {
-            LogRebuild.find(files).run(files);
+            LogRebuild.find(files).run(files, false);
         } catch (Crash cutShort) {
             node.note("dies while its log is dropped");
             files.faults().cancelKill();

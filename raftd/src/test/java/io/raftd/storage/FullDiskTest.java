@@ -271,6 +271,19 @@ class FullDiskTest {
         assertThat(all(open(d.files.powerLost()))).isEqualTo(d.log);
     }
 
+    @Case("S51")
+    @Test
+    void capacityRisesWithTheDiskAndOutlastsAShortage() throws IOException {
+        DiskSurvey survey = new DiskSurvey();
+        List<Long> capacities = new ArrayList<>();
+        for (long freeMib : new long[] {48, 0, 0, 900, 48, 1024, 1024}) {
+            d.files.space().setFree(freeMib << 20);
+            survey.measure(d.files);
+            capacities.add(survey.capacity().shared() >> 20);
+        }
+        assertThat(capacities).containsExactly(12L, 12L, 12L, 12L, 12L, 12L, 448L);
+    }
+
     @Test
     void logOnASmallDiskLimitsOnlyItself() throws IOException {
         d.files.mount("log", 256 << 20);

@@ -10,6 +10,7 @@ import static io.raftd.storage.TestRecords.N1;
 import static io.raftd.storage.TestRecords.N2;
 import static io.raftd.storage.TestRecords.entries;
 import static io.raftd.storage.TestRecords.last;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,9 +26,12 @@ import io.raftd.raft.model.Write;
 import io.raftd.sim.files.Crash;
 import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.DataDirectory.Opened;
+import io.raftd.storage.file.DamagedFiles;
 import io.raftd.storage.log.SegmentHeader;
 import io.raftd.storage.offline.LogRebuild;
 import io.raftd.storage.offline.LogRebuild.Verdict;
+import io.raftd.storage.offline.OfflineReplica;
+import io.raftd.storage.offline.StartPreview;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -38,9 +42,9 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests {@link LogRebuild}, which deletes a damaged log so that the node can fetch the entries from
- * the leader. Until the node has caught up, it must stay marked as rebuilding, which stops it from
- * voting.
+ * Tests {@link LogRebuild}, which sets a damaged log aside so that the node can fetch the entries
+ * from the leader. Until the node has caught up, it must stay marked as rebuilding, which stops it
+ * from voting.
  */
 class LogRebuildTest {
     private static final HardState VOTED = new HardState(1, N1);
@@ -69,7 +73,7 @@ class LogRebuildTest {
     private static LogRebuild rebuild(CrashableFiles image) {
         LogRebuild found = LogRebuild.find(image);
         assertThat(found.verdict()).as(found.reason().toString()).isEqualTo(Verdict.READY);
-        found.run(image);
+        found.run(image, false);
         return found;
     }
 
@@ -78,13 +82,13 @@ class LogRebuildTest {
         assertThat(found.verdict()).isEqualTo(verdict);
         assertThat(found.reason().toString()).contains(reasons);
         int before = image.operations();
-        assertThatThrownBy(() -> found.run(image)).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> found.run(image, false)).isInstanceOf(IllegalStateException.class);
         assertThat(image.operations()).isEqualTo(before);
     }
 
     @Case("S43")
     @Test
-    void rebuildDeletesLogAndKeepsIdentityAndVote() {
+    void rebuildDropsLogAndKeepsIdentityAndVote() {
         CrashableFiles image = damaged();
         assertThat(refused(image)).hasMessageContaining("raftctl log rebuild --data-dir");
         ReplicaId self = open(d.files.powerLost()).recovered().self();
@@ -147,7 +151,7 @@ class LogRebuildTest {
     }
 
     @Test
-    void deletesDamagedSnapshotAndUsesOlderSnapshot() throws IOException {
+    void dropsDamagedSnapshotAndUsesOlderSnapshot() throws IOException {
         d.append(9, 100);
         PeerSnapshot older = PeerSnapshot.after(d.log.get(4));
         PeerSnapshot newer = PeerSnapshot.after(d.log.get(7));
@@ -303,7 +307,7 @@ class LogRebuildTest {
         for (int n = 1; ; n++) {
             CrashableFiles image = before.powerLost();
             image.faults().crashAt(n);
-            boolean crashed = crashes(() -> LogRebuild.find(image).run(image));
+            boolean crashed = crashes(() -> LogRebuild.find(image).run(image, false));
             for (CrashableFiles after : afterCrash(image, n)) {
                 outcomes.add(rebuildHasStarted(after, "change " + n));
             }
@@ -381,7 +385,7 @@ class LogRebuildTest {
     }
 
     @Test
-    void startupDeletesLogDamagedDuringRebuild() {
+    void startupDropsLogDamagedDuringRebuild() {
         CrashableFiles image = damaged();
         rebuild(image);
         Opened opened = open(image);
@@ -393,7 +397,67 @@ class LogRebuildTest {
         assertThat(begun.recovered().rebuilding()).isTrue();
         assertThat(begun.recovered().log().lastIndex()).isZero();
         assertThat(begun.notes())
-                .anyMatch(note -> note.startsWith("log: started a new log; removed "));
+                .anyMatch(note -> note.startsWith("log: started a new log; moved "));
         begun.storage().persist(TestRecords.write(List.of(GENESIS)));
+    }
+
+    private static long recoverable(CrashableFiles image) throws IOException {
+        OfflineReplica replica = OfflineReplica.read(StartPreview.withMostData(image));
+        return requireNonNull(replica.end()).index();
+    }
+
+    /** A start takes over from a rebuild that has crashed, and must delete nothing either. */
+    @Case("S43")
+    @Test
+    void recoveryFindsTheOldLogAfterACrashAtAnyChange() throws IOException {
+        damaged();
+        for (String file : d.files.list("log").subList(1, 3)) {
+            CrashableFiles before = damaged(d.files.powerLost(), "log/" + file);
+            long intact = recoverable(before);
+            boolean crashed = true;
+            for (int n = 1; crashed; n++) {
+                CrashableFiles image = before.powerLost();
+                image.faults().crashAt(n);
+                crashed = crashes(() -> LogRebuild.find(image).run(image, false));
+                for (CrashableFiles after : List.of(image.killed(), image.powerLost())) {
+                    assertThat(recoverable(after)).as("change %d", n).isEqualTo(intact);
+                    rebuildHasStarted(after, "change " + n);
+                    assertThat(recoverable(after)).as("start after %d", n).isEqualTo(intact);
+                }
+            }
+        }
+    }
+
+    @Case("S43")
+    @Test
+    void oldLogStaysUntilTheNodeHasCaughtUp() throws IOException {
+        damaged();
+        CrashableFiles image = damaged(d.files.powerLost(), d.newest());
+        long intact = recoverable(image);
+        rebuild(image);
+        DataDirectory storage = open(image).storage();
+        storage.persist(TestRecords.write(d.log.subList(0, 2)));
+        DamagedFiles.clear(image);
+        assertThat(recoverable(image)).isEqualTo(intact);
+
+        storage.persist(TestRecords.write(d.log.subList(2, d.log.size())));
+        assertThat(recoverable(image)).isEqualTo(last(d.log).index()).isGreaterThan(intact);
+        storage.persist(List.of(new Write(3, null, null, List.of(), false)));
+        DamagedFiles.clear(image);
+        assertThat(image.list("damaged")).isEmpty();
+    }
+
+    @Case("S43")
+    @Test
+    void oldLogGivesWayOnALowDiskOnlyOnceALeaderSuppliesEntries() throws IOException {
+        CrashableFiles image = damaged();
+        rebuild(image);
+        image.space().setFree(1 << 20);
+        DataDirectory storage = open(image).storage();
+        storage.archive().prune(0);
+        assertThat(image.list("damaged")).hasSizeGreaterThan(3);
+        storage.persist(TestRecords.write(d.log.subList(0, 2)));
+        storage.archive().prune(0);
+        assertThat(image.list("damaged")).isEmpty();
     }
 }

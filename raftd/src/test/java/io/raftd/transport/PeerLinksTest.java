@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.raftd.acceptance.Case;
 import io.raftd.node.port.BootstrapMessage;
+import io.raftd.node.port.DiskCapacity;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.node.port.PeerHealth;
@@ -292,15 +293,23 @@ class PeerLinksTest {
         ReplicaId n3 = new ReplicaId("n3", new UUID(3, 3));
         n1.connect(n2.member(), new Member(n3, refusingAddress()));
         List<Member> reached = List.of(n2.member());
-        await().until(() -> new PeerHealth(false, 0, Set.of(n3.disk()), reached).equals(n2.health));
+        await().until(() -> new PeerHealth(
+                        false, 0, new DiskCapacity(9, 8), Set.of(n3.disk()), reached)
+                .equals(n2.health));
         n1.connect(n2.member());
-        await().until(() -> new PeerHealth(false, 0, Set.of(), reached).equals(n2.health));
+        await().until(() -> new PeerHealth(false, 0, new DiskCapacity(9, 8), Set.of(), reached)
+                .equals(n2.health));
 
         n1.connect(new Member(SampleMessages.N2, refusingAddress()));
         n2.connect(n1.member());
         n1.sendUntilReceived(appendReply(SampleMessages.N1, SampleMessages.N2, 1, 1, 0), n2);
         await("a leader that has moved hears it too")
-                .until(() -> new PeerHealth(false, 0, Set.of(SampleMessages.N2.disk()), reached)
+                .until(() -> new PeerHealth(
+                                false,
+                                0,
+                                new DiskCapacity(9, 8),
+                                Set.of(SampleMessages.N2.disk()),
+                                reached)
                         .equals(n2.health));
     }
 

@@ -4,6 +4,7 @@ import io.raftd.names.MemberState;
 import io.raftd.node.LostFiles;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.LogPosition;
+import io.raftd.node.port.DiskCapacity;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
@@ -109,8 +110,22 @@ final class SampleMessages {
                         Map.of()),
                 NodeStatus.Snapshots.NONE,
                 new NodeStatus.MachineStatus(
-                        0, 0, 0, 0, 0, 1234, new NodeStatus.StateSize(0, 0, 0, false, "")),
-                new NodeStatus.Alarms(false, false, 0, 0, LostFiles.NONE, null),
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        1234,
+                        new NodeStatus.StateSize(
+                                0,
+                                0,
+                                0,
+                                false,
+                                "",
+                                DiskCapacity.UNLIMITED,
+                                DiskCapacity.UNLIMITED)),
+                new NodeStatus.Alarms(
+                        false, false, 0, 0, new DiskCapacity(9, 8), LostFiles.NONE, null),
                 NodeStatus.PendingWork.NONE,
                 NodeStatus.Lifecycle.MANUAL);
     }

@@ -16,17 +16,24 @@ import java.util.stream.Collectors;
  * @param connections see {@link Transport#connections}
  */
 public record PeerHealth(
-        boolean diskStalled, long fsyncTime, Set<UUID> unreached, List<Member> connections) {
-    public static final PeerHealth SOUND = new PeerHealth(false, 0, Set.of(), List.of());
+        boolean diskStalled,
+        long fsyncTime,
+        DiskCapacity capacity,
+        Set<UUID> unreached,
+        List<Member> connections) {
+    public static final PeerHealth SOUND =
+            new PeerHealth(false, 0, DiskCapacity.UNKNOWN, Set.of(), List.of());
 
     public static PeerHealth of(
             boolean diskStalled,
             long fsyncTime,
+            DiskCapacity capacity,
             Collection<Member> unreached,
             List<Member> connections) {
         return new PeerHealth(
                 diskStalled,
                 fsyncTime,
+                capacity,
                 unreached.stream()
                         .map(member -> member.replica().disk())
                         .collect(Collectors.toSet()),

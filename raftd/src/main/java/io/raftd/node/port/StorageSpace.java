@@ -50,4 +50,7 @@ public interface StorageSpace {
      * state for the next one.
      */
     DiskPlan plan(long snapshotBytes);
+
+    /** Returns how large a state the disk can hold. */
+    DiskCapacity capacity();
 }

@@ -134,10 +134,13 @@ public final class StatusReport {
                 .setLastTerm(log.lastTerm())
                 .setConfigIndex(members.index())
                 .setStateSize(now.machine().size().bytes())
-                .setStateLimit(now.machine().size().maxBytes())
+                .setStateLimit(Math.min(
+                        now.machine().size().maxBytes(), now.machine().size().diskBytes()))
                 .setStateTwice(now.machine().size().twiceBytes())
                 .setStateFull(now.machine().size().full())
                 .setStateLimitedBy(now.machine().size().limitedBy())
+                .setStateLimitedByDisk(
+                        now.machine().size().diskBytes() < now.machine().size().maxBytes())
                 .setStateDigest(now.machine().digest())
                 .setDigestIndex(now.machine().digestIndex())
                 .setAppliedDigest(now.machine().appliedDigest());

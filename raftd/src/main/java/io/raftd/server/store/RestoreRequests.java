@@ -2,6 +2,7 @@ package io.raftd.server.store;
 
 import com.google.protobuf.ByteString;
 import io.raftd.capacity.MemoryPlan;
+import io.raftd.kv.StateCodec;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Declined;
@@ -95,14 +96,23 @@ public final class RestoreRequests {
     }
 
     /**
-     * Returns an error message if the restore would not fit into the heap, otherwise null. During a
-     * restore, every node holds both the current data and the data being restored. This check must
-     * run before the restore enters the Raft log, because a node cannot refuse to apply an entry
-     * once it is committed.
+     * Returns an error message if the restore would not fit, otherwise null. During a restore,
+     * every node holds both the current data and the data being restored. This check must run
+     * before the restore enters the Raft log, because a node cannot refuse to apply an entry once
+     * it is committed.
      */
     public static @Nullable Advice excess(io.raftd.protocol.wire.Restore wire, StateSize now) {
-        long bytes = (wire.hasBeginImport() ? wire.getBeginImport() : wire.getBegin()).getBytes();
+        var begin = wire.hasBeginImport() ? wire.getBeginImport() : wire.getBegin();
+        long bytes = begin.getBytes();
         long space = Math.max(0, Math.min(now.maxBytes(), 2 * now.twiceBytes() - now.bytes()));
+        long stored = StateCodec.itemBytes(begin.getItems(), bytes);
+        if (bytes <= space && stored > now.restoreBytes()) {
+            return Advice.of(
+                    "the restore has " + Phrases.size(stored)
+                            + ", but the disks have space for only "
+                            + Phrases.size(now.restoreBytes()),
+                    "give the nodes more disk space, or delete keys first");
+        }
         if (bytes <= space) {
             return null;
         }

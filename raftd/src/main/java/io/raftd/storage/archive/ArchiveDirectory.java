@@ -222,6 +222,11 @@ public final class ArchiveDirectory implements Archive {
                                 wallTimeMs, spare, disk.archiveShare(), pinned, shortened));
                 shortened = plan.shortened();
                 delete(files, plan.expired());
+                if (survey.isSupplied()
+                        && (!disk.keepsSuperseded() || disk.freeBytes() < disk.neededBytes())) {
+                    // A leader has every committed entry, and catching up may need the space.
+                    DamagedFiles.drop(files);
+                }
                 if (!disk.keepsSuperseded()) {
                     DamagedFiles.clear(files);
                 }

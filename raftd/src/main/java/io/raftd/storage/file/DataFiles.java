@@ -128,6 +128,11 @@ public interface DataFiles extends Closeable {
         return freeBytes();
     }
 
+    /** Returns the space that a folder's file system would offer if it were empty. */
+    default long totalBytes(String folder) throws IOException {
+        return Long.MAX_VALUE / 4;
+    }
+
     /** Returns whether two folders are on one file system, even if they are mounted apart. */
     default boolean sharesSpace(String folder, String other) {
         return true;

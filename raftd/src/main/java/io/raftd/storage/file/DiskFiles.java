@@ -434,6 +434,17 @@ public final class DiskFiles implements DataFiles {
     }
 
     @Override
+    public long totalBytes(String folder) throws IOException {
+        try {
+            FileStore store = volumes.of(folder).store();
+            long keptForRoot = store.getUnallocatedSpace() - store.getUsableSpace();
+            return store.getTotalSpace() - Math.max(0, keptForRoot);
+        } catch (NoSuchFileException | AccessDeniedException gone) {
+            return DataFiles.super.totalBytes(folder);
+        }
+    }
+
+    @Override
     public boolean sharesSpace(String folder, String other) {
         return volumes.of(folder).id().equals(volumes.of(other).id());
     }

@@ -1,5 +1,6 @@
 package io.raftd.storage.file;
 
+import io.raftd.node.port.DiskCapacity;
 import io.raftd.node.port.DiskPlan;
 import io.raftd.node.port.DiskPlans;
 
@@ -19,6 +20,11 @@ public final class DiskSurvey {
     private volatile DiskPlans plans = DiskPlans.UNMEASURED;
     private volatile long stateBytes;
     private volatile long incomingBytes;
+    private volatile boolean supplied;
+    private volatile DiskCapacity capacity = DiskCapacity.UNKNOWN;
+
+    /** The most space that the snapshots' file system has had since the start. */
+    private long mostSpace;
 
     /** The sizes of the files that no longer grow, of which there can be thousands. */
     private volatile Map<String, Long> complete = Map.of();
@@ -32,6 +38,11 @@ public final class DiskSurvey {
         return plans.log();
     }
 
+    /** Returns how large a state the disk can hold. A passing shortage does not lower that. */
+    public DiskCapacity capacity() {
+        return capacity;
+    }
+
     /** Notes the size that a snapshot of the node's state would have. */
     public void expectOwn(long bytes) {
         stateBytes = bytes;
@@ -40,6 +51,19 @@ public final class DiskSurvey {
     /** Notes the size of a snapshot that the leader is sending, or 0 for none. */
     public void expectIncoming(long bytes) {
         incomingBytes = bytes;
+        if (bytes > 0) {
+            supplied = true;
+        }
+    }
+
+    /** Notes that the node stores new entries. */
+    public void expectEntries() {
+        supplied = true;
+    }
+
+    /** Returns whether a leader has sent entries or a snapshot since the start. */
+    public boolean isSupplied() {
+        return supplied;
     }
 
     /** Notes the free space of the log's file system. */
@@ -90,10 +114,21 @@ public final class DiskSurvey {
             if (tightest.freeBytes() <= tightest.neededBytes() + tightest.spareBytes()) {
                 files.needsMoreSpace();
             }
+            updateCapacity(made.snapshots(), files.totalBytes(DirectoryLayout.SNAPSHOTS));
             complete = pass.found;
             plans = made;
             return made;
         }
+    }
+
+    /** A single plan may count a file twice, so more space counts only if two plans show it. */
+    private synchronized void updateCapacity(DiskPlan plan, long totalBytes) {
+        mostSpace = Math.max(mostSpace, Math.min(plan.space(), plans.snapshots().space()));
+        // Some network file systems report no size.
+        long size =
+                totalBytes < Math.max(1, plan.freeBytes()) ? DiskCapacity.UNLIMITED : totalBytes;
+        capacity = new DiskCapacity(
+                DiskPlan.largestState(size), DiskPlan.largestState(Math.min(size, mostSpace)));
     }
 
     /** One look at all files. What is gone or inaccessible is no space that the node could use. */

@@ -217,6 +217,16 @@ public final class FailStopFiles implements AutoCloseable {
         act("move files to", DirectoryLayout.DAMAGED, () -> DamagedFiles.setAside(files, damaged));
     }
 
+    /** See {@link DamagedFiles#keep}. */
+    public void keepAside(List<String> damaged) {
+        act("move files to", DirectoryLayout.DAMAGED, () -> DamagedFiles.keep(files, damaged));
+    }
+
+    /** See {@link DamagedFiles#release}. */
+    public void releaseAside() {
+        act("change", DirectoryLayout.DAMAGED, () -> DamagedFiles.release(files));
+    }
+
     public void createDirectory(String directory) {
         act("create", directory, () -> files.createDirectory(directory));
     }

@@ -30,13 +30,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A plan to delete the damaged log of a stopped node, so that the node fetches the log again from
- * its cluster. The node keeps its identity, its term and vote, and its intact snapshots.
+ * A plan to set aside the damaged log of a stopped node, so that the node fetches the log again
+ * from its cluster. The node keeps its identity, its term and vote, and its intact snapshots.
  *
  * @param reason the explanation of the verdict; empty for READY
  * @param node the node id, or null if the identity is missing or invalid
  * @param damage the defects that prevent the node from starting
- * @param dropped the files to delete, in order
+ * @param dropped the files to set aside, in order
  * @param basis the newest intact snapshot, or null. The new log starts right after this snapshot,
  *     or at index 1 if there is no snapshot.
  * @param hardState the node's term and vote, or null if they are lost
@@ -209,20 +209,19 @@ public record LogRebuild(
     }
 
     /**
-     * Durably marks the replica as rebuilding, and then deletes the log. If a crash interrupts the
-     * deletion, the node deletes the rest when it next starts.
+     * Durably marks the replica as rebuilding, and then sets the log aside. If a crash interrupts
+     * that, the node sets the damaged rest aside when it next starts.
      *
      * @param files the directory that was passed to {@link #find}
+     * @param hasLeader see {@link LogReplacement#giveUp}
      */
-    public void run(DataFiles files) {
+    public void run(DataFiles files, boolean hasLeader) {
         if (verdict != Verdict.READY) {
             throw new IllegalStateException("the log must not be dropped: " + reason);
         }
         FailStopFiles disk = new FailStopFiles(files);
         byte[] bytes = disk.readAll(Identity.FILE, Identity.MAX_BYTES);
         IdentityFile.replace(disk, Identity.decode(bytes).withoutLog());
-        for (String file : dropped) {
-            LogReplacement.delete(disk, file);
-        }
+        LogReplacement.giveUp(disk, dropped, hasLeader);
     }
 }
