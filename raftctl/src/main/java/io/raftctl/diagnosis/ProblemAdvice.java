@@ -165,8 +165,8 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
                 .orElse(Status.getDefaultInstance());
         String limiting = lowest.getStateLimitedBy();
         if (node == null && lowest.getStateLimitedByDisk()) {
-            return List.of(Step.deed(
-                    Deed.FREE_DISK,
+            return List.of(Step.manual(
+                    ManualAction.FREE_DISK,
                     "delete keys, or give " + limiting + " more disk space",
                     limiting));
         }

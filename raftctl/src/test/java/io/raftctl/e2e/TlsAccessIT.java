@@ -119,7 +119,7 @@ class TlsAccessIT {
         daemons.get("n2").stop();
         String n1 = "n1=" + daemons.get("n1").address();
         String n3 = "n3=" + daemons.get("n3").address();
-        cluster.look("wait", "leader");
+        assertThat(cluster.inside("wait", "leader").exit()).isZero();
         cluster.as("n2").look("member", "reconfigure", n1, "--learners", n3, "--yes");
         assertThat(cluster.inside("member", "reconfigure", n1, "--learners", n3).out())
                 .isEqualTo("unchanged\n");

@@ -346,7 +346,7 @@ public final class DataDirectory implements Storage, StorageRepair, StorageSpace
         if (!entries.isEmpty()) {
             Entry last = entries.getLast();
             checkTerm(last.term(), last);
-            room.survey().expectEntries();
+            reservations.survey().expectEntries();
             identity.admit(disk, featureLevel(entries));
             into.append(entries);
         }
@@ -567,7 +567,7 @@ public final class DataDirectory implements Storage, StorageRepair, StorageSpace
 
     @Override
     public DiskCapacity capacity() {
-        return room.survey().capacity();
+        return reservations.survey().capacity();
     }
 
     /** Publishes the log's usage. Some of its space is kept for {@link FsyncMark}s. */

@@ -57,8 +57,8 @@ public record DiskPlan(long freeBytes, Usage used, long nextSnapshotBytes) {
     }
 
     /**
-     * Returns the largest state of which two snapshots fit into this much space. The other files get
-     * at least an eighth of the space, and up to half of a small one.
+     * Returns the largest state of which two snapshots fit into this much space. The other files
+     * get at least an eighth of the space, and up to half of a small one.
      */
     public static long largestState(long space) {
         long working = Math.max(space / 8, Math.min(MIN_WORKING_BYTES, space / 2));
