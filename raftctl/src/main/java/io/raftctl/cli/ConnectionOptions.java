@@ -27,7 +27,6 @@ public final class ConnectionOptions {
     private @Nullable String endpoints;
     private @Nullable UUID cluster;
     private @Nullable Duration dialTimeout;
-    private boolean refusesEmptyTargets;
 
     /** Shared by all commands of a shell session. */
     private ClusterMemory memory = ClusterMemory.strict();
@@ -100,27 +99,20 @@ public final class ConnectionOptions {
         return source == null ? addresses() : source.addresses();
     }
 
-    /** Makes {@link #target} strict, because the verb changes something. */
-    void refuseEmptyTargets() {
-        refusesEmptyTargets = true;
-    }
-
     /**
      * Returns the endpoints of the cluster to work on. An empty variable is usually a script's
-     * mistake, so a change does not go to the cluster that would apply without that variable.
+     * mistake, so no request goes to the cluster that would apply without that variable.
      */
     List<Endpoint> target() {
-        if (refusesEmptyTargets) {
-            boolean typed = hasEndpoints() || contexts.isExplicit();
-            checkNotEmpty("RAFTCTL_ENDPOINTS", typed);
-            checkNotEmpty("RAFTCTL_CONTEXT", hasAddresses() || contexts.isChosenByOption());
-            checkNotEmpty("RAFTCTL_CLUSTER", hasCluster());
-            ClusterContext source = endpointsSource();
-            boolean named = source != null && source.name() != null;
-            checkNotEmpty(
-                    "RAFTCTL_CONFIG", !named && (hasAddresses() || contexts.isChosenByOption()));
-            checkNotEmpty("RAFTCTL_NODE_FILES", typed || hasAddresses() || named);
-        }
+
+        boolean typed = hasEndpoints() || contexts.isExplicit();
+        checkNotEmpty("RAFTCTL_ENDPOINTS", typed);
+        checkNotEmpty("RAFTCTL_CONTEXT", hasAddresses() || contexts.isChosenByOption());
+        checkNotEmpty("RAFTCTL_CLUSTER", hasCluster());
+        ClusterContext source = endpointsSource();
+        boolean named = source != null && source.name() != null;
+        checkNotEmpty("RAFTCTL_CONFIG", !named && (hasAddresses() || contexts.isChosenByOption()));
+        checkNotEmpty("RAFTCTL_NODE_FILES", typed || hasAddresses() || named);
         return endpoints();
     }
 

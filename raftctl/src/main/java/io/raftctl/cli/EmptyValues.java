@@ -8,11 +8,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
-/**
- * Keeps an empty shell variable from widening a change to all keys. {@link ConnectionOptions} does
- * the same for the choice of the cluster. Both rules apply to every verb that is not listed here as
- * one that only reads.
- */
+/** Keeps an empty shell variable from widening a change to all keys. */
 final class EmptyValues {
     /** The verbs that change nothing. */
     private static final Set<String> READERS = Set.of(

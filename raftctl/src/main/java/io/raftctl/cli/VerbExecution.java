@@ -57,12 +57,11 @@ final class VerbExecution {
             if (verb.getCommand() instanceof Verb chosen) {
                 prepare(chosen);
             }
-            // A user's command inherits the cluster, and may change anything there.
+            // A user's command may change any of the keys that it is told about.
             if (EmptyValues.changes(verb.getCommandSpec())
                     || verb.getCommand() instanceof Verb chosen
                             && !chosen.userCommand().isEmpty()) {
                 EmptyValues.checkPrefixes(verb.getParseResult());
-                globals.connection().refuseEmptyTargets();
             }
             if (verb.getCommand() instanceof Callable<?> callable) {
                 try {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -138,6 +139,26 @@ class EmptyValuesTest {
         assertThat(production.node(1).greetings()).as(what).isZero();
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "kv export",
+                "kv get k",
+                "kv scan",
+                "kv watch k",
+                "status",
+                "health",
+                "member list",
+                "log show",
+                "wait leader"
+            })
+    void readerRefusesAnEmptyTarget(String line) {
+        assertRefused(
+                cli().with("RAFTCTL_ENDPOINTS", "").run(line.split(" ")),
+                line,
+                "RAFTCTL_ENDPOINTS is set, but empty");
+    }
+
     @Test
     void rangeFromAnEmptyKeyNeedsForce() {
         assertRefused(
@@ -153,9 +174,8 @@ class EmptyValuesTest {
     }
 
     @Test
-    void readsAndOverriddenVariablesAreNotRefused() {
+    void overriddenVariablesAreNotRefused() {
         Cli cli = cli().with("RAFTCTL_ENDPOINTS", "").with("RAFTCTL_CONTEXT", "");
-        assertThat(cli.run("member", "list").exit()).isZero();
         assertThat(cli.run("leader", "transfer", "n1", "--context", "prod").exit())
                 .isZero();
         assertThat(cli.run("leader", "transfer", "n1", "-e", production.endpoints())
