@@ -146,6 +146,7 @@ _raftctl_takes() {
     'once:--ttl') values='' ;;
     'once:--grace') values='' ;;
     'leases revoke:--owner') values='' ;;
+    'undo:--index') values='' ;;
     'undo:--revision') values='' ;;
     'undo:--prefix') values='' ;;
     'undo:--by') values='' ;;
@@ -449,7 +450,7 @@ _raftctl_place() {
         arguments=('@files' '@files')
         ;;
     'snapshot restore')
-        options+=' --prefix --data-dir --id --listen --config --bump-revision --force --dry-run --stall-timeout --no-fence'
+        options+=' --prefix --data-dir --id --listen --config --bump-revision --force --insecure --dry-run --stall-timeout --no-fence'
         arguments=('@files')
         ;;
     'snapshot install')
@@ -549,19 +550,19 @@ _raftctl_place() {
         rest=''
         ;;
     'undo')
-        options+=' --revision --prefix --by --dry-run --no-fence'
+        options+=' --index --revision --prefix --by --dry-run --no-fence'
         ;;
     'import')
         verbs='etcd'
         ;;
     'import etcd')
-        options='--file --prefix --merge --force --dry-run --no-fence --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --password-file -h --help --to --endpoints --cacert --cert --key --user'
+        options='--file --prefix --merge --insecure --force --dry-run --no-fence --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --password-file -h --help --to --endpoints --cacert --cert --key --user'
         ;;
     'export')
         verbs='etcd'
         ;;
     'export etcd')
-        options='--prefix --force --dry-run --no-fence --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --password-file -h --help --from --endpoints --cacert --cert --key --user'
+        options='--prefix --insecure --force --dry-run --no-fence --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --password-file -h --help --from --endpoints --cacert --cert --key --user'
         ;;
     'tls')
         verbs='init node client renew rotate-ca show'

@@ -52,7 +52,7 @@ final class RecoveryGuide implements Document {
             safe(
                     "Keys are wrong or deleted",
                     "raftctl log show --since 1h --prefix PREFIX",
-                    "raftctl undo INDEX"),
+                    "raftctl undo --index INDEX"),
             new Remedy(
                     "The mistake is too old to undo",
                     "all writes since the backup",

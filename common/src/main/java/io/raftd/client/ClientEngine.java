@@ -146,8 +146,8 @@ final class ClientEngine implements Closeable {
                         + " (in Java: withTls or withPlainPasswords)");
     }
 
-    /** Runs a request until it finishes, the thread is interrupted, or the engine is closed. */
-    void execute(RequestPipeline pipeline, PendingCall call) {
+    /** Runs requests until they finish, the thread is interrupted, or the engine is closed. */
+    void execute(RequestPipeline pipeline, PendingCall... calls) {
         lock.lock();
         try {
             if (closed) {
@@ -156,8 +156,10 @@ final class ClientEngine implements Closeable {
             if (!selecting && nanoTime() - now > IDLE) {
                 catchUp();
             }
-            pipeline.submit(call);
-            await(pipeline, call);
+            for (PendingCall call : calls) {
+                pipeline.submit(call);
+            }
+            await(pipeline, calls);
             memory.remember(routes);
         } finally {
             lock.unlock();
@@ -181,7 +183,7 @@ final class ClientEngine implements Closeable {
         }
     }
 
-    private void await(RequestPipeline pipeline, PendingCall call) {
+    private void await(RequestPipeline pipeline, PendingCall[] calls) {
         wakePoller();
         try {
             do {
@@ -190,13 +192,24 @@ final class ClientEngine implements Closeable {
                 } else {
                     poll(sendDue());
                 }
-            } while (!call.finished && !closed && !Thread.currentThread().isInterrupted());
+            } while (!areFinished(calls) && !closed && !Thread.currentThread().isInterrupted());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            pipeline.release(call, nanoTime());
+            for (PendingCall call : calls) {
+                pipeline.release(call, nanoTime());
+            }
             wakePoller();
         }
+    }
+
+    private static boolean areFinished(PendingCall[] calls) {
+        for (PendingCall call : calls) {
+            if (!call.finished) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private void wakePoller() {

@@ -13,8 +13,10 @@ import io.raftd.protocol.wire.Scan;
 import io.raftd.protocol.wire.Transfer;
 import java.io.Closeable;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * connections.
  */
 public final class ClusterClient implements Closeable {
+    /** How many requests {@link #callAll} sends together. */
+    private static final int IN_FLIGHT = 64;
+
     private volatile @Nullable Consumer<String> onInterim;
     private final ClientOptions options;
     private final ClientEngine engine;
@@ -163,17 +168,47 @@ public final class ClusterClient implements Closeable {
      * Sends a request to a node that can serve it. The client fills in the session and the timeout.
      */
     public Outcome call(Request request, ByteString body) {
-        Duration later = served ? laterTimeout : null;
-        Outcome outcome = call(request, body, later == null ? options.timeout() : later);
+        Outcome outcome = call(request, body, defaultTimeout());
         if (outcome.ok()) {
             served = true;
         }
         return outcome;
     }
 
+    private Duration defaultTimeout() {
+        Duration later = served ? laterTimeout : null;
+        return later == null ? options.timeout() : later;
+    }
+
     /** Works like {@link #call(Request, ByteString)} with the given timeout. */
     public Outcome call(Request request, ByteString body, Duration timeout) {
         return attempt(request, body, null, timeout);
+    }
+
+    /**
+     * Works like {@link #call(Request, ByteString)} for each of some requests, which must write no
+     * keys. Many are in flight at once, so that they share round trips and fsyncs.
+     *
+     * @param to gets each request with its outcome, in order, and may throw to stop the rest
+     */
+    public void callAll(List<Request> requests, BiConsumer<Request, Outcome> to) {
+        for (int from = 0; from < requests.size(); from += IN_FLIGHT) {
+            List<Request> some =
+                    requests.subList(from, Math.min(requests.size(), from + IN_FLIGHT));
+            long now = engine.nanoTime();
+            long timeout = defaultTimeout().toNanos();
+            List<RetryingRequest> drivers = new ArrayList<>();
+            PendingCall[] calls = new PendingCall[some.size()];
+            for (int i = 0; i < calls.length; i++) {
+                drivers.add(driver(some.get(i), null, now, timeout));
+                calls[i] = new PendingCall(
+                        drivers.get(i), some.get(i).toBuilder(), new byte[0], now + timeout);
+            }
+            engine.execute(pipeline, calls);
+            for (int i = 0; i < calls.length; i++) {
+                to.accept(some.get(i), drivers.get(i).outcome());
+            }
+        }
     }
 
     /**
@@ -207,16 +242,21 @@ public final class ClusterClient implements Closeable {
                 : first.call(request, changed -> send(changed, body, node, timeout));
     }
 
-    private Outcome send(
-            Request request, ByteString body, @Nullable String node, Duration timeout) {
+    private RetryingRequest driver(Request request, @Nullable String node, long now, long timeout) {
         if (engine.routes().follows() && RetryPolicy.of(request) != RetryPolicy.READ) {
             throw new IllegalStateException(
                     "a client that follows its endpoints cannot send " + request.getOpCase());
         }
-        long now = engine.nanoTime();
-        RetryingRequest retrying = new RetryingRequest(
-                engine.routes(), RetryPolicy.of(request), node, now, timeout.toNanos());
+        RetryingRequest retrying =
+                new RetryingRequest(engine.routes(), RetryPolicy.of(request), node, now, timeout);
         retrying.askUnconfirmed(RetryPolicy.mayGoAnywhere(request));
+        return retrying;
+    }
+
+    private Outcome send(
+            Request request, ByteString body, @Nullable String node, Duration timeout) {
+        long now = engine.nanoTime();
+        RetryingRequest retrying = driver(request, node, now, timeout.toNanos());
         Consumer<String> listener = onInterim;
         Request sent = request;
         if (listener != null) {

@@ -30,11 +30,13 @@ public final class BackupKeys {
     private final Globals globals;
     private final InputFile input;
     private final SnapshotFile file;
+    private final long startMs;
 
-    private BackupKeys(Globals globals, InputFile input, SnapshotFile file) {
+    BackupKeys(Globals globals, InputFile input, SnapshotFile file) {
         this.globals = globals;
         this.input = input;
         this.file = file;
+        startMs = globals.machine().currentTimeMillis();
     }
 
     /**
@@ -92,7 +94,7 @@ public final class BackupKeys {
 
     /** Returns when a key with a lease expires, in milliseconds since 1970. */
     public long deadlineMs(KeyValue item) {
-        return file.deadlineMs(item.getLease(), System.currentTimeMillis());
+        return file.deadlineMs(item.getLease(), startMs);
     }
 
     /** Returns the keys of a range. Only one range can be read. */

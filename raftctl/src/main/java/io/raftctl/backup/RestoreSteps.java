@@ -25,9 +25,9 @@ import java.util.function.UnaryOperator;
  * Sends the requests that restore a running cluster from a snapshot, or import one of etcd: a
  * {@code Begin} request, batches of keys, and a {@code Commit} request.
  *
- * <p>Every request can be retried, because the cluster uses the restore's random id and the batch
- * number to detect duplicates. The cluster stages the batches: it stores them, but does not apply
- * them until the {@code Commit} request. A failure before the commit therefore changes no key.
+ * <p>Every request can be retried, because the cluster uses the restore's id and the batch number
+ * to detect duplicates. The cluster stages the batches: it stores them, but does not apply them
+ * until the {@code Commit} request. A failure before the commit therefore changes no key.
  */
 public final class RestoreSteps {
     /** The timeout of a request on which the outcome does not depend. */
@@ -36,7 +36,7 @@ public final class RestoreSteps {
     private final String activity;
     private final ClusterClient client;
     private final TransferDeadline deadline;
-    private final ByteString id = Uuids.bytes(UUID.randomUUID());
+    private final ByteString id;
     private long next;
 
     /**
@@ -45,7 +45,8 @@ public final class RestoreSteps {
      */
     private long revision;
 
-    public RestoreSteps(String activity, ClusterClient client, TransferDeadline deadline) {
+    public RestoreSteps(String activity, UUID id, ClusterClient client, TransferDeadline deadline) {
+        this.id = Uuids.bytes(id);
         this.activity = activity;
         this.client = client;
         this.deadline = deadline;
@@ -55,6 +56,7 @@ public final class RestoreSteps {
     public static RestoreSteps ofImport(Globals globals, ClusterClient client, Duration timeout) {
         return new RestoreSteps(
                 "import",
+                UUID.randomUUID(),
                 client,
                 new TransferDeadline(globals, timeout, "--timeout", SnapshotTimeouts.NO_LIMIT));
     }
@@ -113,20 +115,9 @@ public final class RestoreSteps {
         next++;
     }
 
-    /**
-     * Raises the store's revision to at least the given one. Returns false if a leader of 1.4.0
-     * refuses that, because its cluster has old data formats.
-     */
-    public boolean advance(long target) {
-        try {
-            stage(advanceStep(target), ByteString.EMPTY);
-            return true;
-        } catch (Failure e) {
-            if (e.code() != ErrorCode.REFUSED) {
-                throw e;
-            }
-            return false;
-        }
+    /** Raises the store's revision to at least the given one. */
+    public void advance(long target) {
+        stage(advanceStep(target), ByteString.EMPTY);
     }
 
     /**

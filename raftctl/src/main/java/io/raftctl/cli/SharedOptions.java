@@ -51,6 +51,12 @@ public final class SharedOptions {
         return syntax.option("--dry-run").about("show the plan and change nothing");
     }
 
+    /** Overrides the check of passwords, and no other. */
+    public static Syntax.Option insecure(Syntax syntax) {
+        return syntax.option("--insecure")
+                .about("copy keys that need a login to where they need none");
+    }
+
     private static String[] names(String name, String... released) {
         return Stream.concat(Stream.of(name), Stream.of(released)).toArray(String[]::new);
     }

@@ -32,6 +32,8 @@ public final class ClusterLog {
         }
     }
 
+    private static final int PAGE_BYTES = 1 << 20;
+
     private final ClusterProbe probe;
 
     /** In the order in which the nodes are tried. */
@@ -54,6 +56,12 @@ public final class ClusterLog {
             throw failures.getFirst();
         }
         failures.forEach(failure -> globals.say(String.valueOf(failure.getMessage())));
+    }
+
+    /** Returns the log as the nodes have it after every write that was answered so far. */
+    public static ClusterLog current(Globals globals, ClusterProbe probe) {
+        Failure.check(probe.client().barrier());
+        return new ClusterLog(globals, probe, nodes(probe.view(Inquiry.STATUS)));
     }
 
     /** Returns the names of the nodes that answer: the leader, then the other members. */
@@ -114,6 +122,11 @@ public final class ClusterLog {
     /** Returns the index from which on {@link #records} can read every entry. */
     public long firstIndex() {
         return furthest().listed.getFirstIndex();
+    }
+
+    /** Reads a page of records from an index on. */
+    public byte[] records(long from) {
+        return records(from, PAGE_BYTES);
     }
 
     /** Reads the record at index {@code from}, and the following ones up to {@code maxBytes}. */

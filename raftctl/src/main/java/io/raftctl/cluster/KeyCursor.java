@@ -1,7 +1,9 @@
 package io.raftctl.cluster;
 
+import io.raftctl.cli.Failure;
 import io.raftd.client.Outcome;
 import io.raftd.keys.KeyRange;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.Item;
 import io.raftd.protocol.wire.KeySpan;
@@ -39,14 +41,33 @@ public final class KeyCursor<T> {
         });
     }
 
-    /** Reads with scans. A scan that holds gets each page's revision. */
+    /** Reads with scans. One that holds stays at the revision of its first page, or fails. */
     public static KeyCursor<Item> scan(Scan.Builder scan, Function<Scan, Outcome> read) {
         return new KeyCursor<>(last -> {
             Scan next = (last == null ? scan : scan.setAfter(last.getKey())).build();
             var page = read.apply(next).response().getPage();
-            scan.setRevision(scan.getHold() ? page.getRevision() : 0);
+            if (scan.getHold()) {
+                stayAt(scan, page.getRevision());
+            }
             return new Page<>(page.getItemsList(), page.getMore() && page.getItemsCount() > 0);
         });
+    }
+
+    /**
+     * Sets a scan's revision to that of its last page. Fails if the scan had another, because a
+     * node reads the newest revision once it no longer has the one that is asked for.
+     */
+    public static void stayAt(Scan.Builder scan, long revision) {
+        if (scan.getRevision() != 0 && scan.getRevision() != revision) {
+            throw new Failure(
+                            ErrorCode.NOT_FOUND,
+                            "the list is incomplete: cannot read the rest of revision "
+                                    + scan.getRevision())
+                    .withDetails(
+                            List.of("the node no longer has that revision, or has not reached it"))
+                    .withNext("run this command again, and send a long list to a file first");
+        }
+        scan.setRevision(revision);
     }
 
     public boolean hasNextPage() {

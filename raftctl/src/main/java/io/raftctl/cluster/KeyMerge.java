@@ -2,39 +2,47 @@ package io.raftctl.cluster;
 
 import com.google.protobuf.ByteString;
 import io.raftd.protocol.wire.KeyValue;
-import java.util.function.Consumer;
+import java.util.Iterator;
+import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Pairs two sorted lists of keys in one pass. The caller walks one list, and asks for each key's
- * counterpart in the other.
- */
+/** Compares two sorted lists of keys in one pass. */
 public final class KeyMerge {
-    private final KeyCursor<KeyValue> others;
-    private final Consumer<KeyValue> unmatched;
-
-    /** {@code unmatched} receives the keys that only {@code others} has, in their order. */
-    public KeyMerge(KeyCursor<KeyValue> others, Consumer<KeyValue> unmatched) {
-        this.others = others;
-        this.unmatched = unmatched;
+    /** One key as both lists have it. The side of a list that lacks the key is null. */
+    public record Match(@Nullable KeyValue left, @Nullable KeyValue right) {
+        /** Returns whether both lists have the key, with the same value. */
+        public boolean hasSameValue() {
+            return left != null && right != null && left.getValue().equals(right.getValue());
+        }
     }
 
-    /** Returns the counterpart of a key, or null. Each key must be greater than the one before. */
-    public @Nullable KeyValue match(ByteString key) {
-        for (KeyValue other; (other = others.peek()) != null; ) {
-            int order = ByteString.unsignedLexicographicalComparator().compare(other.getKey(), key);
-            if (order >= 0) {
-                return order == 0 ? others.advance() : null;
+    private KeyMerge() {}
+
+    /** Returns the keys of both lists in their order. The result can be iterated only once. */
+    public static Iterable<Match> of(KeyCursor<KeyValue> left, KeyCursor<KeyValue> right) {
+        return () -> new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return left.peek() != null || right.peek() != null;
             }
-            unmatched.accept(others.advance());
-        }
-        return null;
+
+            @Override
+            public Match next() {
+                int order = order(left.peek(), right.peek());
+                return new Match(
+                        order <= 0 ? left.advance() : null, order >= 0 ? right.advance() : null);
+            }
+        };
     }
 
-    /** Passes on the rest of the other list. Call this after the last key. */
-    public void end() {
-        while (others.peek() != null) {
-            unmatched.accept(others.advance());
+    private static int order(@Nullable KeyValue left, @Nullable KeyValue right) {
+        if (left == null && right == null) {
+            throw new NoSuchElementException();
         }
+        if (left == null || right == null) {
+            return left == null ? 1 : -1;
+        }
+        return ByteString.unsignedLexicographicalComparator()
+                .compare(left.getKey(), right.getKey());
     }
 }

@@ -18,22 +18,17 @@ public final class WideTxn {
     private static final int GROUPS = 5;
 
     /** A node that has not compiled its code yet would be busy with a wide batch for too long. */
-    private static final int PLAIN_BATCHES = 16;
+    private static final int SMALL_BATCHES = 16;
 
     private WideTxn() {}
 
-    /**
-     * Returns how many operations a job's next batch may have.
-     *
-     * @param earlier the number of batches before it
-     * @param inner the length of the longest list within an operation, at most 3
-     */
-    static int capacity(long earlier, int inner) {
-        return earlier < PLAIN_BATCHES ? LIST_LIMIT - inner : GROUPS * GROUP;
+    /** Returns how many operations a job's next batch may have, after this many earlier ones. */
+    static int capacity(long earlier) {
+        return earlier < SMALL_BATCHES ? LIST_LIMIT : GROUPS * GROUP;
     }
 
     /** Returns the length of the longest list within an operation. */
-    static int inner(Txn.Op operation) {
+    private static int inner(Txn.Op operation) {
         return Math.max(
                 operation.getTxn().getComparesCount(), operation.getTxn().getThenCount());
     }

@@ -40,7 +40,7 @@ public final class WriteBatches<T> {
     private final Consumer<List<T>> to;
     private final List<T> batch = new ArrayList<>();
     private long bytes;
-    private int inner;
+
     private boolean lastIsAlone;
     private long count;
 
@@ -61,7 +61,7 @@ public final class WriteBatches<T> {
         Txn.Op write = asWrite.apply(item);
         checkSize(write.getPut());
         write.getTxn().getThenList().forEach(nested -> checkSize(nested.getPut()));
-        int maxWrites = WideTxn.capacity(count, Math.max(inner, WideTxn.inner(write)));
+        int maxWrites = WideTxn.capacity(count);
         boolean alone = KubernetesObjects.isOne(key, value);
         if (alone
                 || lastIsAlone
@@ -72,15 +72,19 @@ public final class WriteBatches<T> {
         batch.add(item);
         lastIsAlone = alone;
         bytes += write.getSerializedSize();
-        inner = Math.max(inner, WideTxn.inner(write));
     }
 
     private void checkSize(Txn.Put put) {
-        int size = put.getKey().size() + put.getValue().size();
+        checkSize(put.getKey(), put.getValue().size(), maxPutBytes);
+    }
+
+    /** Fails if a key and its value together are larger than the nodes' limit. */
+    public static void checkSize(ByteString key, int valueBytes, int maxPutBytes) {
+        int size = key.size() + valueBytes;
         if (size > maxPutBytes) {
             throw new Failure(
                             ErrorCode.TOO_LARGE,
-                            "the key " + KeyTally.quote(put.getKey()) + " and its value have "
+                            "the key " + KeyTally.quote(key) + " and its value have "
                                     + Phrases.size(size) + ", but the nodes accept only "
                                     + Phrases.size(maxPutBytes))
                     .withNext("restart the nodes with a larger --max-request");
@@ -98,7 +102,6 @@ public final class WriteBatches<T> {
             count++;
             batch.clear();
             bytes = 0;
-            inner = 0;
         }
     }
 

@@ -2,7 +2,6 @@ package io.raftctl.etcd;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftctl.cluster.KeyCursor;
 import io.raftctl.cluster.KeyMerge;
 import io.raftctl.cluster.KeyTally;
 import io.raftd.protocol.ErrorCode;
@@ -24,12 +23,11 @@ record EarlierImport(Globals globals, KeySource etcd, ImportTarget target, long 
 
     /** Returns whether raftd has imported keys, and nothing shows that this etcd ever had one. */
     boolean isFromAnotherEtcd() {
-        KeyMerge originals = new KeyMerge(etcd.keys(), added -> {});
         KeyValue sample = null;
-        for (KeyCursor<KeyValue> keys = target.keys(); keys.peek() != null; ) {
-            KeyValue copy = keys.advance();
-            if (isImported(copy)) {
-                KeyValue original = originals.match(copy.getKey());
+        for (KeyMerge.Match match : KeyMerge.of(etcd.keys(), target.keys())) {
+            KeyValue original = match.left();
+            KeyValue copy = match.right();
+            if (copy != null && isImported(copy)) {
                 if (original != null && original.getCreateRevision() == copy.getCreateRevision()) {
                     return false;
                 }
@@ -56,12 +54,11 @@ record EarlierImport(Globals globals, KeySource etcd, ImportTarget target, long 
         KeyTally dropped = new KeyTally(NAMED);
         try (CopyProgress progress = new CopyProgress(globals)) {
             Consumer<KeyValue> passed = progress.keys("Comparing", etcd.count());
-            KeyMerge originals = new KeyMerge(etcd.keys(), passed);
-            for (KeyCursor<KeyValue> keys = target.keys(); keys.peek() != null; ) {
-                KeyValue copy = keys.advance();
-                if (originals.match(copy.getKey()) != null) {
-                    passed.accept(copy);
-                } else if (isImported(copy)) {
+            for (KeyMerge.Match match : KeyMerge.of(etcd.keys(), target.keys())) {
+                KeyValue copy = match.right();
+                if (match.left() != null) {
+                    passed.accept(match.left());
+                } else if (copy != null && isImported(copy)) {
                     dropped.add(copy);
                 }
             }

@@ -24,9 +24,9 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
 
     /**
      * Exports. With {@code allLeases}, that includes the leases without a key in the range. With
-     * {@code force}, keys that are behind passwords may become open.
+     * {@code insecure}, keys that are behind passwords may become open.
      */
-    ExportReport run(boolean allLeases, boolean force, boolean dryRun) {
+    ExportReport run(boolean allLeases, boolean insecure, boolean dryRun) {
         EtcdSource before = target.contents();
         if (before.clusterId() == source.clusterId()) {
             throw Failure.usage("--endpoints names raftd itself")
@@ -41,14 +41,15 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
         boolean compacted = true;
         if (!dryRun) {
             checkNotNew(comparison);
-            if (unprotected && !force && !comparison.isComplete()) {
+            if (unprotected && !insecure && !comparison.isComplete()) {
                 throw new Failure(
                                 ErrorCode.REFUSED,
                                 "raftd's keys are behind passwords, but etcd has none")
                         .unchanged()
                         .withNext(
                                 Step.of("add the users to etcd, and then: etcdctl auth enable"),
-                                Step.note("or add --force to export the keys without passwords"));
+                                Step.note(
+                                        "or add --insecure to export the keys without passwords"));
             }
             confirm(comparison);
             try {

@@ -1,6 +1,7 @@
 package io.raftctl.etcd;
 
 import io.raftctl.backup.RestoreSteps;
+import io.raftctl.backup.StateSpace;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
@@ -43,7 +44,11 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
         long revision = Math.max(
                 source.revision(),
                 target.revision() + (comparison.isComplete() && replaced == 0 ? 0 : 1));
-        if (!dryRun) {
+        if (dryRun) {
+            StateSpace space = target.space();
+            space.checkUpload(totals.bytes());
+            space.report(globals, comparison.size.bytes());
+        } else {
             confirm(comparison, accounts == null ? AccountList.getDefaultInstance() : present);
             revision = send(totals, leases, accounts);
             globals.invocation().changed();
@@ -70,7 +75,7 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
             Consumer<KeyValue> each = progress.keys("Checking", source.count())
                     .andThen(target::checkSize)
                     .andThen(item -> totals.add(pair(item)));
-            return KeyComparison.ofImport(source, target.keys(), each, item -> {});
+            return KeyComparison.ofExactImport(source, target.keys(), each);
         }
     }
 

@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
 final class ExportEtcdCommand extends Verb implements Callable<Integer>, ParserSettings {
     private final EtcdOptions options = new EtcdOptions("export");
     private String prefix = "";
-    private boolean force;
+    private boolean insecure;
     private boolean dryRun;
 
     @Override
@@ -34,9 +34,8 @@ final class ExportEtcdCommand extends Verb implements Callable<Integer>, ParserS
                 .label("PREFIX")
                 .about("copy and delete only the keys with this prefix")
                 .takes(String.class, text -> prefix = text);
-        syntax.option("--force")
-                .about("export keys that are behind passwords to an etcd without any")
-                .flag(on -> force = on);
+        SharedOptions.insecure(syntax).flag(on -> insecure = on);
+        syntax.option("--force").about("no effect; see --insecure").flag(_ -> {});
         SharedOptions.dryRun(syntax).about("only compare both sides").flag(on -> dryRun = on);
         globals().fence().describe(syntax);
         syntax.examples(
@@ -58,7 +57,7 @@ final class ExportEtcdCommand extends Verb implements Callable<Integer>, ParserS
             ExportTarget target =
                     new ExportTarget(etcd, range, () -> globals.fence().check(client));
             ExportReport report = new EtcdExport(globals, new RaftdSource(client, range), target)
-                    .run(prefix.isEmpty(), force, dryRun);
+                    .run(prefix.isEmpty(), insecure, dryRun);
             globals.output().print(report);
             report.notes().forEach(globals::warn);
             if (!dryRun) {

@@ -34,6 +34,9 @@ import java.util.function.LongUnaryOperator;
 
 /** Writes keys and leases to the etcd that is the target of an export. */
 final class ExportTarget {
+    /** Grants that are in flight together share an fsync. */
+    private static final int GRANTS_AT_ONCE = 64;
+
     /** etcd's default for {@code --max-txn-ops}. */
     private static final int BATCH_KEYS = 128;
 
@@ -71,8 +74,8 @@ final class ExportTarget {
 
     /** Creates the leases, and renews those that etcd has from before the move or an export. */
     void keepLeases(List<Long> ids, LongUnaryOperator ttlMs) {
-        for (int i = 0; i < ids.size(); i += ImportedLeases.GRANTS_AT_ONCE) {
-            int end = Math.min(ids.size(), i + ImportedLeases.GRANTS_AT_ONCE);
+        for (int i = 0; i < ids.size(); i += GRANTS_AT_ONCE) {
+            int end = Math.min(ids.size(), i + GRANTS_AT_ONCE);
             List<LeaseGrantRequest> grants = ids.subList(i, end).stream()
                     .map(id -> LeaseGrantRequest.newBuilder()
                             .setID(id)

@@ -17,6 +17,7 @@ import io.raftd.keys.KeyRange;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -34,7 +35,7 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
     private @Nullable Path file;
     private String prefix = "";
     private boolean merge;
-    private boolean force;
+    private boolean insecure;
     private boolean dryRun;
 
     @Override
@@ -49,9 +50,11 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
                         + " --cert, --key and --user refer to etcd. --to, --tls and --context"
                         + " refer to raftd.",
                 "Exit code 6: a merge would keep keys or users of an earlier import that etcd no"
-                        + " longer has. --merge accepts that.",
+                        + " longer has, which --merge accepts. Or it must raise raftd's revision,"
+                        + " which needs an admin.",
                 "Exit code 11: the copy is made, but etcd has changed meanwhile, as it does"
-                        + " in a rehearsal, or no longer answers.");
+                        + " in a rehearsal, or no longer answers. Or the file is no backup,"
+                        + " and may lack the last writes.");
         syntax.option("--file")
                 .label("FILE")
                 .about("read a backup of etcd, or its member/snap/db; - is stdin")
@@ -63,9 +66,8 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
         syntax.option("--merge")
                 .about("always merge, and keep all that only raftd has")
                 .flag(on -> merge = on);
-        syntax.option("--force")
-                .about("merge keys that are behind passwords into a cluster without any")
-                .flag(on -> force = on);
+        SharedOptions.insecure(syntax).flag(on -> insecure = on);
+        syntax.option("--force").about("no effect; see --insecure").flag(_ -> {});
         SharedOptions.dryRun(syntax).about("only compare both sides").flag(on -> dryRun = on);
         globals().fence().describe(syntax);
         syntax.examples(
@@ -135,11 +137,6 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
                 ClusterClient client = globals().clients().create(EtcdOptions.TIMEOUT);
                 ImportTarget target = new ImportTarget(client, range())) {
             EtcdSnapshot snapshot = read(input.name(), opened.channel());
-            if (!snapshot.hasChecksum()) {
-                globals()
-                        .warn("warning: " + input.name() + " has no checksum, and after a crash"
-                                + " of etcd it may lack the last writes");
-            }
             if (snapshot.lacksMetaPage()) {
                 globals()
                         .warn("warning: one of the two meta pages of " + input.name()
@@ -185,7 +182,8 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
     }
 
     private ImportReport merge(KeySource source, ImportTarget target, String reason) {
-        return new MergingImport(globals(), source, target, reason, force).run(dryRun);
+        return new MergingImport(globals(), source, target, reason, insecure, new HashSet<>())
+                .run(dryRun);
     }
 
     private KeyRange range() {

@@ -72,6 +72,10 @@ record ImportReport(
         if (comparison.expired.count() > 0) {
             notes.add("Left out " + comparison.expired + " whose lease has ended");
         }
+        if (comparison.leftAlone.count() > 0) {
+            notes.add("Left alone, because expiring, so a live client may own them: "
+                    + comparison.leftAlone);
+        }
         notes.addAll(method.notes);
         if (dryRun) {
             notes.addAll(latest.warnings());
@@ -93,6 +97,7 @@ record ImportReport(
                 .put("onlyInEtcd", comparison.onlyInSource.count())
                 .put("onlyInRaftd", comparison.onlyInTarget.count())
                 .put("expired", comparison.expired.count())
+                .put("keptKeys", comparison.leftAlone.count())
                 .put("exact", method.exact)
                 .put("revision", method.revision)
                 .put("users", accounts.getUsersCount())

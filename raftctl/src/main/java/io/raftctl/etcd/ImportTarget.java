@@ -1,5 +1,6 @@
 package io.raftctl.etcd;
 
+import io.raftctl.backup.StateSpace;
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.KeyCursor;
 import io.raftctl.cluster.KeyTally;
@@ -12,7 +13,6 @@ import io.raftd.client.Outcome;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
-import io.raftd.kv.command.RestoreStep;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Txns;
 import io.raftd.protocol.Uuids;
@@ -41,7 +41,7 @@ final class ImportTarget implements AutoCloseable {
         this.client = client;
         raftd = Store.besideEtcd(client);
         this.range = range;
-        leases = new ImportedLeases(Store.of(client));
+        leases = new ImportedLeases(client);
     }
 
     long revision() {
@@ -80,22 +80,23 @@ final class ImportTarget implements AutoCloseable {
                         : outcome.response().getRejection().getImportedRevision());
     }
 
-    /**
-     * Asks whether {@link #advance} would work. Unlike an exact import, it allows earlier writes.
-     */
+    /** Returns whether the caller may {@link #advance}. */
     boolean canAdvance() {
         Outcome outcome = checkImport();
         return outcome.code() == ErrorCode.COMPARE_FAILED || obstacle(outcome) == null;
+    }
+
+    StateSpace space() {
+        return StateSpace.of(raftd);
     }
 
     private Outcome checkImport() {
         return attempt(Restore.newBuilder().setCheckImport(Restore.Check.getDefaultInstance()));
     }
 
-    /** Raises raftd's revision. Returns why that is not possible, or null if it is done. */
-    @Nullable
-    String advance(long revision) {
-        return obstacle(attempt(Restore.newBuilder()
+    /** Raises raftd's revision. */
+    void advance(long revision) {
+        Failure.check(attempt(Restore.newBuilder()
                 .setAdvance(Restore.Advance.newBuilder().setRevision(revision))));
     }
 
@@ -109,7 +110,7 @@ final class ImportTarget implements AutoCloseable {
             case OK -> null;
             case COMPARE_FAILED -> "clients have written to raftd";
             case DENIED -> "you are not an admin of raftd";
-            case REFUSED -> "raftd's feature level is below " + RestoreStep.IMPORT_LEVEL;
+
             default -> throw Failure.of(outcome);
         };
     }

@@ -2,21 +2,19 @@ package io.raftctl.etcd;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.Store;
+import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Rejection;
+import io.raftd.protocol.wire.Request;
 
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongUnaryOperator;
@@ -24,8 +22,6 @@ import java.util.function.Predicate;
 
 /** Creates the leases of a merging import in raftd, and keeps them alive until it is closed. */
 final class ImportedLeases implements AutoCloseable {
-    /** Grants that are in flight together share an fsync. */
-    static final int GRANTS_AT_ONCE = 64;
 
     /** This many ids fit into a request whatever --max-request is. */
     private static final int RENEWAL_IDS = 4096;
@@ -35,9 +31,9 @@ final class ImportedLeases implements AutoCloseable {
     /** A lease is renewed after a tenth of its time. So it outlasts a long pause of the cluster. */
     private static final int RENEWALS_PER_TTL = 10;
 
-    private final Store raftd;
+    private final ClusterClient raftd;
     private final Map<Long, Lease> leases = new ConcurrentHashMap<>();
-    private final ExecutorService granters = Executors.newCachedThreadPool();
+
     private final ScheduledExecutorService renewer = Executors.newSingleThreadScheduledExecutor();
 
     private record Lease(long id, long ttlMs, long renewedNanos) {
@@ -47,40 +43,26 @@ final class ImportedLeases implements AutoCloseable {
         }
     }
 
-    ImportedLeases(Store raftd) {
+    ImportedLeases(ClusterClient raftd) {
         this.raftd = raftd;
         renewer.scheduleWithFixedDelay(this::renewDue, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
     }
 
     /** Creates the leases. Those that an earlier import has created are renewed instead. */
     void keep(Collection<Long> ids, LongUnaryOperator ttlMs) {
-        Queue<Future<?>> pending = new ArrayDeque<>();
+        List<Request> grants = new ArrayList<>();
         for (long id : ids) {
-            if (pending.size() == GRANTS_AT_ONCE) {
-                await(pending.remove());
-            }
-            Lease lease = new Lease(id, ttlMs.applyAsLong(id), System.nanoTime());
-            pending.add(granters.submit(() -> grant(lease)));
+            Request.Builder grant = Request.newBuilder();
+            grant.getLeaseBuilder().getGrantBuilder().setId(id).setTtlMs(ttlMs.applyAsLong(id));
+            grants.add(grant.build());
         }
-        pending.forEach(ImportedLeases::await);
+        raftd.callAll(
+                grants, (request, outcome) -> granted(request.getLease().getGrant(), outcome));
     }
 
-    private static void await(Future<?> grant) {
-        try {
-            grant.get();
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException cause
-                    ? cause
-                    : new IllegalStateException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Failure(ErrorCode.INTERRUPTED, "interrupted");
-        }
-    }
-
-    private void grant(Lease lease) {
-        Outcome outcome = raftd.attempt(LeaseOp.newBuilder()
-                .setGrant(LeaseOp.Grant.newBuilder().setId(lease.id).setTtlMs(lease.ttlMs)));
+    private void granted(LeaseOp.Grant grant, Outcome answer) {
+        Lease lease = new Lease(grant.getId(), grant.getTtlMs(), System.nanoTime());
+        Outcome outcome = answer;
         if (outcome.response().getRejection().getCause() == Rejection.Cause.LEASE_EXISTS) {
             outcome = send(List.of(lease));
         }
@@ -119,13 +101,14 @@ final class ImportedLeases implements AutoCloseable {
 
     private Outcome send(List<Lease> renewed) {
         List<Long> ids = renewed.stream().map(Lease::id).toList();
-        return raftd.attempt(
-                LeaseOp.newBuilder().setRenew(LeaseOp.Renew.newBuilder().addAllIds(ids)));
+        return Store.of(raftd)
+                .attempt(
+                        LeaseOp.newBuilder().setRenew(LeaseOp.Renew.newBuilder().addAllIds(ids)));
     }
 
     @Override
     public void close() {
-        granters.shutdown();
+
         renewer.shutdown();
     }
 }

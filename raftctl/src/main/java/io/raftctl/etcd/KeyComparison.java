@@ -1,13 +1,19 @@
 package io.raftctl.etcd;
 
+import com.google.protobuf.ByteString;
+import io.raftctl.backup.SizeChange;
 import io.raftctl.cluster.KeyCursor;
 import io.raftctl.cluster.KeyMerge;
 import io.raftctl.cluster.KeyTally;
+import io.raftctl.offline.RestoreRule;
+import io.raftctl.offline.RestoreRule.Kind;
+import io.raftctl.offline.RestoreRule.Verdict;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.text.Phrases;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +28,12 @@ final class KeyComparison {
 
     /** The keys that existed at the source's revision, but whose lease has since ended. */
     final KeyTally expired = new KeyTally();
+
+    /** The keys of a merge that stay as the target has them, by the {@link RestoreRule}. */
+    final KeyTally leftAlone = new KeyTally(3);
+
+    /** How the target's state grows if it gets the source's keys. */
+    final SizeChange size = new SizeChange();
 
     /** The ids of the unexpired leases that are attached to the source's keys. */
     final Set<Long> leases = new HashSet<>();
@@ -44,22 +56,53 @@ final class KeyComparison {
         this.export = export;
     }
 
+    /** Compares etcd with raftd, which is to lose all its keys. {@code each} gets those of etcd. */
+    static KeyComparison ofExactImport(
+            KeySource etcd, KeyCursor<KeyValue> raftd, Consumer<KeyValue> each) {
+        KeyComparison comparison = new KeyComparison(false);
+        return comparison.compare(etcd, raftd, each, (_, _) -> false, (original, copy) -> {
+            if (original == null) {
+                comparison.size.remove(copy);
+            }
+        });
+    }
+
     /**
-     * Compares etcd with raftd.
+     * Compares etcd with raftd, which is to keep its other keys.
      *
      * @param each receives each key of etcd
-     * @param unequal receives each key of etcd that is missing or different in raftd
+     * @param spared the keys to leave alone. It grows, and so keeps one that expires between
+     *     passes.
+     * @param unequal receives each other key of etcd that is missing or different in raftd
      */
-    static KeyComparison ofImport(
+    static KeyComparison ofMerge(
             KeySource etcd,
             KeyCursor<KeyValue> raftd,
             Consumer<KeyValue> each,
+            Set<ByteString> spared,
             Consumer<KeyValue> unequal) {
-        return new KeyComparison(false).compare(etcd, raftd, each, (original, copy) -> {
+        BiPredicate<KeyValue, @Nullable KeyValue> stays = (item, copy) -> {
+            if (verdict(etcd, item, copy) == Verdict.LEAVE_ALONE) {
+                spared.add(item.getKey());
+            }
+            return spared.contains(item.getKey());
+        };
+        return new KeyComparison(false).compare(etcd, raftd, each, stays, (original, _) -> {
             if (original != null) {
                 unequal.accept(original);
             }
         });
+    }
+
+    /**
+     * The leases move with their clients, so etcd's locks are plain expiring keys here. A key on
+     * one of etcd's leases comes from an earlier import, and belongs to no client of raftd.
+     */
+    private static Verdict verdict(KeySource etcd, KeyValue item, @Nullable KeyValue copy) {
+        boolean imported = copy != null && copy.getLease() != 0 && etcd.ttlMs(copy.getLease()) > 0;
+        return RestoreRule.ofRestore(
+                item.getLease() == 0 ? Kind.PERMANENT : Kind.EXPIRING,
+                imported ? Kind.ABSENT : Kind.of(copy));
     }
 
     /** Compares raftd with etcd. {@code each} receives each key of raftd. */
@@ -68,38 +111,50 @@ final class KeyComparison {
             KeyCursor<KeyValue> etcd,
             Consumer<KeyValue> each,
             Differences differences) {
-        return new KeyComparison(true).compare(raftd, etcd, each, differences);
+        return new KeyComparison(true).compare(raftd, etcd, each, (_, _) -> false, differences);
     }
 
     private KeyComparison compare(
             KeySource source,
             KeyCursor<KeyValue> copies,
             Consumer<KeyValue> each,
+            BiPredicate<KeyValue, @Nullable KeyValue> stays,
             Differences differences) {
-        KeyMerge merge = new KeyMerge(copies, copy -> {
-            onlyInTarget.add(copy);
-            differences.found(null, copy);
-        });
-        for (KeyCursor<KeyValue> originals = source.keys(); originals.peek() != null; ) {
-            KeyValue item = originals.advance();
-            each.accept(item);
-            if (item.getLease() != 0) {
-                if (source.ttlMs(item.getLease()) == 0) {
+        for (KeyMerge.Match match : KeyMerge.of(source.keys(), copies)) {
+            KeyValue item = match.left();
+            KeyValue copy = match.right();
+            if (item != null) {
+                each.accept(item);
+                if (item.getLease() != 0 && source.ttlMs(item.getLease()) == 0) {
                     expired.add(item);
-                    continue;
+                    item = null;
                 }
-                leases.add(item.getLease());
             }
-            KeyValue copy = merge.match(item.getKey());
-            if (copy != null && isEqual(item, copy)) {
+            if (item == null) {
+                if (copy != null) {
+                    onlyInTarget.add(copy);
+                    differences.found(null, copy);
+                }
+            } else if (copy != null && isEqual(item, copy)) {
                 equal++;
+                needLease(item);
+            } else if (stays.test(item, copy)) {
+                leftAlone.add(item);
             } else {
                 (copy == null ? onlyInSource : different).add(item);
+                needLease(item);
+                size.add(item);
+                size.remove(copy);
                 differences.found(item, copy);
             }
         }
-        merge.end();
         return this;
+    }
+
+    private void needLease(KeyValue item) {
+        if (item.getLease() != 0) {
+            leases.add(item.getLease());
+        }
     }
 
     private boolean isEqual(KeyValue item, KeyValue copy) {

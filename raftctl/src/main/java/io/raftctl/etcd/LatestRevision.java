@@ -1,7 +1,6 @@
 package io.raftctl.etcd;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cluster.KeyCursor;
 import io.raftctl.cluster.KeyMerge;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.KeyValue;
@@ -20,6 +19,15 @@ import org.jspecify.annotations.Nullable;
 record LatestRevision(@Nullable Long revision, @Nullable Advice doubt) {
     /** {@code copied} has the keys that were read from {@code etcd}, and may be its snapshot. */
     static LatestRevision ofEtcd(KeySource etcd, KeySource copied) {
+        if (etcd instanceof EtcdSnapshot file && !file.hasChecksum()) {
+            return new LatestRevision(
+                    file.revision(),
+                    Advice.of(
+                            "the file is no backup, and lacks the last writes unless etcd"
+                                    + " stopped cleanly",
+                            "for a complete copy, start etcd on its data directory, and import with"
+                                    + " --endpoints, or from a file of 'etcdctl snapshot save'"));
+        }
         return of(etcd, copied, "etcd", "import");
     }
 
@@ -57,14 +65,16 @@ record LatestRevision(@Nullable Long revision, @Nullable Advice doubt) {
      */
     private static boolean hasChanged(KeySource copied, KeySource latest) {
         Set<Long> leasesOfDeleted = new HashSet<>();
-        KeyMerge before = new KeyMerge(copied.keys(), gone -> leasesOfDeleted.add(gone.getLease()));
-        for (KeyCursor<KeyValue> keys = latest.keys(); keys.peek() != null; ) {
-            KeyValue now = keys.advance();
-            if (now.getModRevision() > copied.revision() || before.match(now.getKey()) == null) {
+        for (KeyMerge.Match match : KeyMerge.of(copied.keys(), latest.keys())) {
+            KeyValue before = match.left();
+            KeyValue now = match.right();
+            if (before == null || now != null && now.getModRevision() > copied.revision()) {
                 return true;
             }
+            if (now == null) {
+                leasesOfDeleted.add(before.getLease());
+            }
         }
-        before.end();
         return leasesOfDeleted.stream().anyMatch(lease -> lease == 0 || latest.ttlMs(lease) > 0);
     }
 

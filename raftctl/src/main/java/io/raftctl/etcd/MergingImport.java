@@ -1,5 +1,7 @@
 package io.raftctl.etcd;
 
+import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.WriteBatches;
@@ -11,6 +13,7 @@ import io.raftd.text.Step;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -19,17 +22,26 @@ import java.util.function.Consumer;
  * verifies that raftd has an equal copy of each key.
  *
  * @param reason why the import cannot be exact
- * @param force whether keys that are behind passwords may become open
+ * @param insecure whether keys that are behind passwords may become open
+ * @param spared collects the keys that are left alone
  */
 record MergingImport(
-        Globals globals, KeySource source, ImportTarget target, String reason, boolean force) {
+        Globals globals,
+        KeySource source,
+        ImportTarget target,
+        String reason,
+        boolean insecure,
+        Set<ByteString> spared) {
     ImportReport run(boolean dryRun) {
         try {
             long checked = target.revision();
             KeyComparison comparison = compare("Checking", target::checkSize);
             List<String> usersLeftOut = usersLeftOut();
-            boolean changes =
-                    !comparison.isComplete() || checked < source.revision() && target.canAdvance();
+            boolean behind = checked < source.revision();
+            if (behind) {
+                checkCanAdvance(checked);
+            }
+            boolean changes = !comparison.isComplete() || behind;
             List<String> notes = new ArrayList<>();
             if (!comparison.isComplete()) {
                 notes.add("The keys get new revisions and versions, because " + reason);
@@ -46,15 +58,17 @@ record MergingImport(
                 source.latest();
                 usersLeftOut.forEach(globals::warn);
                 target.leases().keep(comparison.leases, source::ttlMs);
-                if (checked < source.revision()) {
-                    notes.addAll(raiseRevision(checked));
+                if (behind) {
+                    notes.add(raiseRevision(checked));
                 }
                 copy(checked);
                 globals.invocation().changed();
                 comparison = verify();
                 target.leases().renewAll();
-            } else if (!dryRun && checked < source.revision()) {
-                notes.addAll(raiseRevision(checked));
+            } else if (!dryRun && behind) {
+                notes.add(raiseRevision(checked));
+            } else if (!comparison.isComplete()) {
+                target.space().report(globals, comparison.size.bytes());
             }
             if (target.written() == 0) {
                 notes.addAll(usersLeftOut);
@@ -73,22 +87,30 @@ record MergingImport(
         }
     }
 
-    /** Returns what to tell the operator. */
-    private List<String> raiseRevision(long from) {
-        String obstacle = target.advance(source.revision());
-        if (obstacle == null) {
-            globals.invocation().changed();
-            return List.of("Raised raftd's revision from " + from + " to etcd's "
-                    + source.revision() + ", which emptied raftd's history");
+    /** Lock tokens and watches rely on revisions that never fall, also across the move. */
+    private void checkCanAdvance(long from) {
+        if (!target.canAdvance()) {
+            throw new Failure(
+                            ErrorCode.REFUSED,
+                            "raftd's revision " + from + " is below etcd's " + source.revision()
+                                    + ", and only an admin of raftd can raise it")
+                    .unchanged()
+                    .withDetails(List.of("clients that remember a revision would miss changes,"
+                            + " and lock tokens would repeat"))
+                    .withNext("run this command again as an admin of raftd");
         }
-        return List.of(
-                "warning: raftd's revision " + from + " cannot be raised to etcd's "
-                        + source.revision() + ", because " + obstacle,
-                "  next: restart every client that remembers a revision, and reset fencing tokens");
+    }
+
+    /** Returns what to tell the operator. */
+    private String raiseRevision(long from) {
+        target.advance(source.revision());
+        globals.invocation().changed();
+        return "Raised raftd's revision from " + from + " to etcd's " + source.revision()
+                + ", which emptied raftd's history";
     }
 
     private void checkStaysProtected() {
-        if (!force && source.isProtected() && !target.isProtected()) {
+        if (!insecure && source.isProtected() && !target.isProtected()) {
             throw new Failure(
                             ErrorCode.REFUSED,
                             "etcd's keys are behind passwords, but raftd has authentication off")
@@ -97,7 +119,7 @@ record MergingImport(
                             + ", and a merge leaves out the users"))
                     .withNext(
                             Step.of("add users to raftd, and then:").command("auth", "enable"),
-                            Step.note("or add --force to import the keys without passwords"));
+                            Step.note("or add --insecure to import the keys without passwords"));
         }
     }
 
@@ -140,8 +162,12 @@ record MergingImport(
 
     private KeyComparison compare(String activity, Consumer<KeyValue> unequal) {
         try (CopyProgress progress = new CopyProgress(globals)) {
-            return KeyComparison.ofImport(
-                    source, target.keys(), progress.keys(activity, source.count()), unequal);
+            return KeyComparison.ofMerge(
+                    source,
+                    target.keys(),
+                    progress.keys(activity, source.count()),
+                    spared,
+                    unequal);
         }
     }
 

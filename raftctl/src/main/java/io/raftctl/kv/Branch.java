@@ -3,6 +3,7 @@ package io.raftctl.kv;
 import com.google.protobuf.ByteString;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cluster.KeyCursor;
 import io.raftctl.output.Text;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
@@ -57,7 +58,8 @@ public record Branch(ByteString name, long keys, long bytes) {
             page.getBranchesList()
                     .forEach(each -> add(
                             branches, new Branch(each.getName(), each.getKeys(), each.getBytes())));
-            scan.setRevision(page.getRevision()).setAfter(page.getLastKey());
+            KeyCursor.stayAt(scan, page.getRevision());
+            scan.setAfter(page.getLastKey());
             more = page.getMore() && !scan.getAfter().isEmpty();
         }
         return branches;

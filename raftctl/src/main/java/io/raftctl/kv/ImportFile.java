@@ -4,16 +4,17 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 
+import io.raftctl.backup.OldKey;
 import io.raftctl.cli.Failure;
-import io.raftctl.offline.Expiry;
+import io.raftctl.cluster.KeyTally;
 import io.raftctl.offline.InputFile;
+import io.raftctl.offline.RestoreRule;
 import io.raftctl.offline.RewindableFile;
 import io.raftctl.offline.SnapshotFile;
 import io.raftctl.output.JsonFields;
 import io.raftd.files.TextFile;
 import io.raftd.keys.LockKeys;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.protocol.wire.Txn;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 
@@ -35,6 +36,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 
 /**
@@ -47,11 +49,17 @@ final class ImportFile implements Closeable {
     /** The field with the deadline of an expiring key. */
     static final String EXPIRES_AT = "expiresAt";
 
+    /** The field that the keys of one lease have in common. */
+    static final String LEASE = "lease";
+
+    /** The field with which {@code kv get} and {@code kv scan} say whether a key expires. */
+    static final String EXPIRING = "expiring";
+
     /** The field of the line with which a failed export ends. */
     static final String FAILED = "exportFailed";
 
     private static final Set<String> FIELDS =
-            Set.of("key", "keyBase64", "value", "valueBase64", EXPIRES_AT);
+            Set.of("key", "keyBase64", "value", "valueBase64", EXPIRES_AT, LEASE, EXPIRING);
 
     /** The numbers that raftctl prints with a key, and that an import has no use for. */
     private static final Set<String> IGNORED =
@@ -67,7 +75,7 @@ final class ImportFile implements Closeable {
     private final InputFile input;
     private final Path scratch;
 
-    /** The writes. In place of a time to live, they have their deadline. */
+    /** The keys, each as its name, its value, its deadline and its group. */
     private final FileChannel spool;
 
     /** The number of the last line of each key that may be repeated. */
@@ -76,15 +84,19 @@ final class ImportFile implements Closeable {
     private long lines;
     private long superseded;
 
+    /** The groups that have more than one key, sorted. */
+    private long[] sharedGroups = {};
+
     /** Decides which keys have expired, so that all passes agree on that. */
-    private final long startMs = System.currentTimeMillis();
+    private final long startMs;
 
     private long expired;
     private int largestBytes;
     private String largest = "";
 
     /** {@code scratch} is the directory for the temporary file. */
-    ImportFile(InputFile input, Path scratch) {
+    ImportFile(InputFile input, Path scratch, long startMs) {
+        this.startMs = startMs;
         this.input = input;
         this.scratch = scratch;
         spool = RewindableFile.temporary(input.name(), scratch);
@@ -94,6 +106,7 @@ final class ImportFile implements Closeable {
     void load() {
         CodedOutputStream out = CodedOutputStream.newInstance(new SpoolOutput(), BUFFER_BYTES);
         IntStream.Builder hashes = IntStream.builder();
+        LongStream.Builder groups = LongStream.builder();
         try (BufferedInputStream in = new BufferedInputStream(input.open(), BUFFER_BYTES);
                 TextFile text = new TextFile(in, input.name())) {
             if (SnapshotFile.isSnapshot(in)) {
@@ -104,15 +117,27 @@ final class ImportFile implements Closeable {
             for (String line = text.readLine(); line != null; line = text.readLine()) {
                 if (!line.isBlank()) {
                     String place = input.name() + ":" + text.lineNumber() + ": ";
-                    Txn.Put put = parse(line, place);
+                    OldKey put = parse(line, place);
                     measure(put, place);
-                    out.writeMessageNoTag(put);
+                    out.writeBytesNoTag(put.key());
+                    out.writeBytesNoTag(put.value());
+                    out.writeInt64NoTag(put.deadlineMs());
+                    out.writeInt64NoTag(put.group());
+                    if (put.group() != 0) {
+                        groups.add(put.group());
+                    }
                     hashes.add(hash(put));
                     lines++;
                     expired += hasExpired(put) ? 1 : 0;
                 }
             }
             out.flush();
+            long[] sorted = groups.build().sorted().toArray();
+            sharedGroups = IntStream.range(1, sorted.length)
+                    .filter(i ->
+                            sorted[i] == sorted[i - 1] && (i == 1 || sorted[i] != sorted[i - 2]))
+                    .mapToLong(i -> sorted[i])
+                    .toArray();
             findRepeatedKeys(hashes.build().sorted().toArray());
             if (expired > 0 && superseded > 0) {
                 expired = 0;
@@ -132,16 +157,16 @@ final class ImportFile implements Closeable {
         if (shared.length > 0) {
             forEachLine((put, line) -> {
                 if (Arrays.binarySearch(shared, hash(put)) >= 0
-                        && lastLines.put(put.getKey(), line) != null) {
+                        && lastLines.put(put.key(), line) != null) {
                     superseded++;
                 }
             });
         }
     }
 
-    private static int hash(Txn.Put put) {
+    private static int hash(OldKey put) {
         CRC32C hash = new CRC32C();
-        hash.update(put.getKey().toByteArray());
+        hash.update(put.key().toByteArray());
         return (int) hash.getValue();
     }
 
@@ -165,11 +190,11 @@ final class ImportFile implements Closeable {
         }
     }
 
-    private void measure(Txn.Put put, String place) {
-        int bytes = put.getKey().size() + put.getValue().size();
+    private void measure(OldKey put, String place) {
+        int bytes = put.key().size() + put.value().size();
         if (bytes > largestBytes) {
             largestBytes = bytes;
-            largest = place + "'" + put.getKey().toStringUtf8() + "'";
+            largest = place + "'" + put.key().toStringUtf8() + "'";
         }
     }
 
@@ -183,7 +208,7 @@ final class ImportFile implements Closeable {
         }
     }
 
-    private static Txn.Put parse(String line, String place) {
+    private static OldKey parse(String line, String place) {
         try {
             JsonFields fields = JsonFields.of(line);
             checkFields(fields, place);
@@ -197,12 +222,40 @@ final class ImportFile implements Closeable {
                                 place + "'" + key.toStringUtf8() + "' would hold a lock for ever")
                         .withNext("remove the line");
             }
-            Txn.Put.Builder put =
-                    Txn.Put.newBuilder().setKey(key).setValue(bytes(fields, "value", place));
-            String deadline = fields.has(EXPIRES_AT) ? fields.stringOrNull(EXPIRES_AT) : null;
-            return (deadline == null ? put : put.setTtlMs(deadlineMs(deadline, place))).build();
+            return expiry(OldKey.permanent(key, bytes(fields, "value", place)), fields, place);
         } catch (IllegalArgumentException e) {
             throw malformed(line.strip(), String.valueOf(e.getMessage()), place);
+        }
+    }
+
+    /** Adds the deadline and the group, if the key expires. */
+    private static OldKey expiry(OldKey put, JsonFields fields, String place) {
+        String deadline = fields.has(EXPIRES_AT) ? fields.stringOrNull(EXPIRES_AT) : null;
+        String lease = fields.has(LEASE) ? fields.stringOrNull(LEASE) : null;
+        if (deadline != null) {
+            long deadlineMs = deadlineMs(deadline, place);
+            // A line whose deadline was edited leaves its group.
+            long group = lease == null ? 0 : leaseId(lease, place) * 31 + deadlineMs;
+            return new OldKey(put.key(), put.value(), deadlineMs, group);
+        }
+        if (lease != null
+                || fields.has(EXPIRING) && !Boolean.FALSE.equals(fields.boolOrNull(EXPIRING))) {
+            throw Failure.usage(place + KeyTally.quote(put.key())
+                            + " may expire, but the line has no " + EXPIRES_AT)
+                    .withNext(
+                            Step.of("to keep the deadlines, import the output of")
+                                    .command("kv", "export"),
+                            Step.note("to make the key permanent, keep only its key and value"));
+        }
+        return put;
+    }
+
+    private static long leaseId(String text, String place) {
+        try {
+            return Long.parseUnsignedLong(text, 16);
+        } catch (NumberFormatException e) {
+            throw Failure.usage(place + "'" + text + "' in " + LEASE + " is not the id of a lease")
+                    .withNext("remove the field, or write a hexadecimal number");
         }
     }
 
@@ -227,15 +280,15 @@ final class ImportFile implements Closeable {
 
     private static long deadlineMs(String text, String place) {
         try {
-            return Math.max(0, Instant.parse(text).toEpochMilli());
+            return Math.clamp(Instant.parse(text).toEpochMilli(), 0, OldKey.NEVER - 1);
         } catch (DateTimeException | ArithmeticException e) {
             throw Failure.usage(place + "'" + text + "' in " + EXPIRES_AT + " is not a time")
                     .withNext("write a time such as 2030-01-31T12:00:00Z");
         }
     }
 
-    private boolean hasExpired(Txn.Put put) {
-        return put.hasTtlMs() && put.getTtlMs() <= startMs;
+    private boolean hasExpired(OldKey put) {
+        return RestoreRule.ofImport(put.kind(startMs)) != RestoreRule.Verdict.PUT_BACK;
     }
 
     /** Names the usual ways in which a file of JSON differs from a file of JSON lines. */
@@ -295,28 +348,32 @@ final class ImportFile implements Closeable {
      * Passes all keys to the consumer, in the file's order. Of a repeated key, the last line
      * counts.
      */
-    void forEach(Consumer<Txn.Put> consumer) throws IOException {
+    void forEach(Consumer<OldKey> consumer) throws IOException {
         forEachKey(put -> {
             if (!hasExpired(put)) {
-                consumer.accept(
-                        put.hasTtlMs() ? Expiry.until(put.getTtlMs(), put.toBuilder()) : put);
-            }
-        });
-    }
-
-    private void forEachKey(Consumer<Txn.Put> consumer) throws IOException {
-        forEachLine((put, line) -> {
-            if (lastLines.getOrDefault(put.getKey(), line) == line) {
                 consumer.accept(put);
             }
         });
     }
 
-    private void forEachLine(ObjLongConsumer<Txn.Put> consumer) throws IOException {
+    private void forEachKey(Consumer<OldKey> consumer) throws IOException {
+        forEachLine((put, line) -> {
+            if (lastLines.getOrDefault(put.key(), line) == line) {
+                consumer.accept(put);
+            }
+        });
+    }
+
+    private void forEachLine(ObjLongConsumer<OldKey> consumer) throws IOException {
         CodedInputStream in = CodedInputStream.newInstance(
                 Channels.newInputStream(spool.position(0)), BUFFER_BYTES);
         for (long i = 0; i < lines; i++) {
-            consumer.accept(Txn.Put.parseFrom(in.readByteArray()), i);
+            ByteString key = in.readBytes();
+            ByteString value = in.readBytes();
+            long deadlineMs = in.readInt64();
+            long group = in.readInt64();
+            boolean shared = Arrays.binarySearch(sharedGroups, group) >= 0;
+            consumer.accept(new OldKey(key, value, deadlineMs, shared ? group : 0), i);
             // The stream would refuse to go beyond 2 GiB.
             in.resetSizeCounter();
         }

@@ -6,10 +6,13 @@ import io.raftctl.output.Json;
 import io.raftctl.output.StoredBytes;
 import io.raftctl.output.Text;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A key with its value and metadata, as {@code kv get} and {@code kv scan} print it.
  *
  * @param version the number of writes since the key was created
+ * @param expiring whether the key has a lease, or null if the node does not say
  * @param revision the revision of the whole store at the time of the read
  */
 record KeyValue(
@@ -18,6 +21,7 @@ record KeyValue(
         long createRevision,
         long modRevision,
         long version,
+        @Nullable Boolean expiring,
         long revision) {
     static KeyValue of(io.raftd.protocol.wire.KeyValue item, long revision) {
         return new KeyValue(
@@ -26,11 +30,17 @@ record KeyValue(
                 item.getCreateRevision(),
                 item.getModRevision(),
                 item.getVersion(),
+                item.getLease() != 0,
                 revision);
     }
 
+    /** Also says whether the key expires, so that {@code kv import} cannot make it permanent. */
     static void json(Json json, KeyValue kv) {
-        json.bytes("key", kv.key.toByteArray())
+        jsonWithoutExpiry(json, kv).put(ImportFile.EXPIRING, kv.expiring);
+    }
+
+    static Json jsonWithoutExpiry(Json json, KeyValue kv) {
+        return json.bytes("key", kv.key.toByteArray())
                 .bytes("value", kv.storedValue())
                 .put("createRevision", kv.createRevision)
                 .put("modRevision", kv.modRevision)

@@ -10,9 +10,7 @@ import io.raftctl.cli.Verb;
 import io.raftctl.cluster.KeyCursor;
 import io.raftctl.cluster.KeyTally;
 import io.raftctl.cluster.PinnedRange;
-import io.raftctl.cluster.Store;
-import io.raftctl.offline.Expiry;
-import io.raftctl.offline.RewindableFile;
+import io.raftctl.offline.RestoreRule.Kind;
 import io.raftctl.output.Json;
 import io.raftctl.output.Output;
 import io.raftd.client.ClusterClient;
@@ -51,8 +49,12 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
         syntax.about(
                 "Print keys as JSON lines",
                 "All keys are read at one revision. The line of an expiring key has its"
-                        + " deadline in 'expiresAt'. Locks are left out."
+                        + " deadline in 'expiresAt', and its lease in 'lease'. Locks and"
+                        + " expired keys are left out."
                         + " 'raftctl kv import' reads this format.",
+                "With --at, the deadline of a key that has changed since comes from a replay of"
+                        + " the log, which needs the role admin. If that fails, the exit code"
+                        + " is 11.",
                 "If the export fails, its last line says so, and the import refuses it.",
                 SnapshotOption.HELP
                         + " It does so before it prints any key, so input from a pipe is first"
@@ -88,6 +90,11 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
                             path,
                             backup -> export(
                                     backup.keys(range), backup::revision, backup::deadlineMs));
+        }
+        if (lineIsOpen) {
+            globals().output().write("}\n");
+            globals().output().flush();
+            lineIsOpen = false;
         }
         if (exported + leftOut.count() == 0) {
             KvCommand.explainNoMatch(globals(), prefix, snapshot.words());
@@ -127,9 +134,11 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
                 meter.accept(page.getSerializedSize());
                 return page;
             });
-            LiveDeadlines deadlines = new LiveDeadlines(
-                    Store.of(client), RewindableFile.scratch(globals().console().environment()));
-            return export(pinned.keys(range), pinned::revision, deadlines::of);
+            ExportDeadlines deadlines =
+                    new ExportDeadlines(globals(), client, pinned::revision, at != null);
+            long read = export(pinned.keys(range), pinned::revision, deadlines::of);
+            deadlines.checkKnown();
+            return read;
         }
     }
 
@@ -148,11 +157,6 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
                 out.flush();
             }
         }
-        if (lineIsOpen) {
-            out.write("}\n");
-            out.flush();
-            lineIsOpen = false;
-        }
         return revision.getAsLong();
     }
 
@@ -160,18 +164,17 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
             io.raftd.protocol.wire.KeyValue item,
             long revision,
             ToLongFunction<io.raftd.protocol.wire.KeyValue> deadlines) {
-        boolean expires = item.getLease() != 0;
-        long deadlineMs = !expires || Expiry.isLock(item.getKey().toByteArray(), item.getLease())
-                ? 0
-                : deadlines.applyAsLong(item);
-        if (expires && deadlineMs <= System.currentTimeMillis()) {
+        Kind kind = Kind.of(item);
+        long deadlineMs = kind == Kind.EXPIRING ? deadlines.applyAsLong(item) : 0;
+        if (kind.aged(deadlineMs, globals().machine().currentTimeMillis()) == Kind.ABSENT) {
             leftOut.add(item.getKey());
             return;
         }
         globals().output().writeUnclosedJson(lineIsOpen ? "}\n" : "", json -> {
-            KeyValue.json(json, KeyValue.of(item, revision));
-            if (expires) {
-                json.time(ImportFile.EXPIRES_AT, deadlineMs);
+            KeyValue.jsonWithoutExpiry(json, KeyValue.of(item, revision));
+            if (kind == Kind.EXPIRING) {
+                json.time(ImportFile.EXPIRES_AT, deadlineMs)
+                        .put(ImportFile.LEASE, Long.toHexString(item.getLease()));
             }
         });
         lineIsOpen = true;

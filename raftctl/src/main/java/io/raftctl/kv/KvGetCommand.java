@@ -126,6 +126,7 @@ final class KvGetCommand extends Verb implements Callable<Integer>, Consumer<Lon
                 got.getCreateRevision(),
                 got.getModRevision(),
                 got.getVersion(),
+                got.hasExpiring() ? (Boolean) got.getExpiring() : null,
                 got.getRevision());
     }
 }

@@ -32,7 +32,7 @@ final class KvHistoryCommand extends Verb implements Callable<Integer> {
                 "Lists puts and deletes, oldest first. 'raftctl status' shows how far"
                         + " back the history reaches. The exit code is 7 if the history has no"
                         + " change of the key.",
-                "INDEX is the log entry that made the change, which 'raftctl undo' takes.");
+                "INDEX is the log entry that made the change, which 'raftctl undo --index' takes.");
         syntax.parameter("KEY").about("the key").takes(String.class, value -> key = value);
         syntax.examples("raftctl kv history greeting", "raftctl kv history greeting -o json");
     }

@@ -1,6 +1,10 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.backup.NewLeases;
+import io.raftctl.backup.OldKey;
+import io.raftctl.backup.SizeChange;
+import io.raftctl.backup.StateSpace;
 import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Interrupts;
@@ -8,12 +12,14 @@ import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.cluster.Store;
 import io.raftctl.cluster.WideTxn;
 import io.raftctl.cluster.WriteBatches;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.RewindableFile;
 import io.raftctl.output.Json;
 import io.raftd.client.ClusterClient;
+import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
@@ -45,7 +51,8 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
         syntax.about(
                 "Import keys from a file of JSON lines",
                 "Each line is an object with 'key' and 'value', or with 'keyBase64' and"
-                        + " 'valueBase64'. With 'expiresAt', the key expires at that time. Other"
+                        + " 'valueBase64'. With 'expiresAt', the key expires at that time, and"
+                        + " keys with the same 'lease' share a new one. Other"
                         + " fields than those of 'raftctl kv export' are refused."
                         + " The whole file is checked before the first write. The"
                         + " command asks for confirmation before it replaces a value. It never"
@@ -74,7 +81,9 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
         InputFile input =
                 new InputFile(path, globals().console().in(), globals().delayedProgress());
         try (ImportFile file = new ImportFile(
-                        input, RewindableFile.scratch(globals().console().environment()));
+                        input,
+                        RewindableFile.scratch(globals().console().environment()),
+                        globals().machine().currentTimeMillis());
                 ClusterClient client = globals().clients().forBulk()) {
             file.load();
             if (file.expired() > 0) {
@@ -106,6 +115,9 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
                                 "Imported " + Phrases.count(done.keys, "key") + ": "
                                         + done.summary(),
                                 done::json);
+            } else {
+                StateSpace.of(Store.of(client))
+                        .report(globals(), planned.leastGrowth.bytes(), planned.mostGrowth.bytes());
             }
             return 0;
         }
@@ -142,6 +154,13 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
     private final class Pass {
         private final ClusterClient client;
         private final KvRequests requests;
+        private final NewLeases leases;
+
+        /** The size of the new keys, and that of all keys to write. The old values are not read. */
+        private final SizeChange leastGrowth = new SizeChange();
+
+        private final SizeChange mostGrowth = new SizeChange();
+
         private long keys;
         private long created;
         private long replaced;
@@ -154,13 +173,14 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
         Pass(ClusterClient client) {
             this.client = client;
             requests = new KvRequests(globals(), client);
+            leases = new NewLeases(globals().machine(), client);
         }
 
-        void run(ImportFile file, String activity, Consumer<List<Txn.Put>> action)
+        void run(ImportFile file, String activity, Consumer<List<OldKey>> action)
                 throws IOException {
             try (ProgressReporter progress = globals().progress()) {
                 // The comparison is larger than the write, so it decides what fits.
-                var batches = new WriteBatches<Txn.Put>(client, Pass::comparison, batch -> {
+                var batches = new WriteBatches<OldKey>(client, Pass::comparison, batch -> {
                     try {
                         action.accept(batch);
                     } catch (Failure e) {
@@ -173,22 +193,24 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
                                 activity + " key " + keys + " of " + file.keys());
                     }
                 });
-                file.forEach(put -> batches.add(put, put.getKey(), put.getValue()));
+                file.forEach(put -> batches.add(put, put.key(), put.value()));
                 batches.flush();
             }
         }
 
         /** Compares a batch and passes on its changes. */
-        void compare(List<Txn.Put> batch, Consumer<List<Txn.Put>> changes) {
-            List<Txn.Put> differing = new ArrayList<>();
+        void compare(List<OldKey> batch, Consumer<List<OldKey>> changes) {
+            List<OldKey> differing = new ArrayList<>();
             int missing;
             if (expectsNewKeys && areAllMissing(batch)) {
                 differing.addAll(batch);
+                batch.forEach(leastGrowth::add);
                 missing = batch.size();
             } else {
                 missing = findDifferences(batch, differing);
             }
             expectsNewKeys = missing == batch.size();
+            differing.forEach(mostGrowth::add);
             if (!differing.isEmpty()) {
                 changes.accept(differing);
             }
@@ -198,7 +220,7 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
         }
 
         /** Writes a whole batch. The results show which keys somebody else has created first. */
-        void create(List<Txn.Put> batch) {
+        void create(List<OldKey> batch) {
             long existing = WideTxn.results(write(batch), batch.size()).stream()
                     .mapToLong(TxnResult.OpResult::getCount)
                     .sum();
@@ -207,20 +229,27 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
             replaced += existing;
         }
 
-        TxnResult write(List<Txn.Put> puts) {
-            TxnResult result = requests.write(WideTxn.of(puts.stream()
-                    .map(put -> Txn.Op.newBuilder().setPut(put).build())
-                    .toList()));
+        TxnResult write(List<OldKey> puts) {
+            Outcome outcome = leases.write(
+                    puts,
+                    () -> Store.of(client)
+                            .attempt(WideTxn.of(puts.stream()
+                                    .map(put -> Txn.Op.newBuilder()
+                                            .setPut(leases.put(put))
+                                            .build())
+                                    .toList())));
+            TxnResult result = requests.written(outcome).getTxn();
+            globals().invocation().changed();
             revision = result.getRevision();
             changed = true;
             return result;
         }
 
         /** Asks only whether the keys exist, which is far cheaper than sending their values. */
-        private boolean areAllMissing(List<Txn.Put> batch) {
+        private boolean areAllMissing(List<OldKey> batch) {
             TxnResult found = requests.read(WideTxn.ofConditions(batch.stream()
                     .map(put -> KvRequests.comparedWithZero(
-                            put.getKey(), Txn.Compare.Target.VERSION, Txn.Compare.Relation.EQUAL))
+                            put.key(), Txn.Compare.Target.VERSION, Txn.Compare.Relation.EQUAL))
                     .toList()));
             revision = found.getRevision();
             return found.getResultsList().stream()
@@ -228,7 +257,7 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
         }
 
         /** Collects the keys that differ, and returns how many of them do not exist. */
-        private int findDifferences(List<Txn.Put> batch, List<Txn.Put> differing) {
+        private int findDifferences(List<OldKey> batch, List<OldKey> differing) {
             TxnResult found = requests.read(
                     WideTxn.of(batch.stream().map(Pass::comparison).toList()));
             revision = found.getRevision();
@@ -238,31 +267,34 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
                 TxnResult check = results.get(i).getTxn();
                 if (check.hasFailedCompare()) {
                     differing.add(batch.get(i));
-                    missing += check.getFailedCompare() == 0 ? 1 : 0;
+                    if (check.getFailedCompare() == 0) {
+                        missing++;
+                        leastGrowth.add(batch.get(i));
+                    }
                 }
             }
             return missing;
         }
 
         /** The user sees this only once {@link WriteBatches} has cut a batch down to one key. */
-        private static Failure tooLarge(Failure cause, Txn.Put put) {
-            return cause.withMessage("'" + put.getKey().toStringUtf8() + "': " + cause.getMessage())
+        private static Failure tooLarge(Failure cause, OldKey put) {
+            return cause.withMessage("'" + put.key().toStringUtf8() + "': " + cause.getMessage())
                     .withNext("remove that key from the file, or raise --max-request of raftd");
         }
 
         /** Returns a read that reports whether a key exists, and whether it is equal. */
-        private static Txn.Op comparison(Txn.Put put) {
-            ByteString key = put.getKey();
+        private static Txn.Op comparison(OldKey put) {
+            ByteString key = put.key();
             Txn.Builder check = Txn.newBuilder()
                     .addCompares(KvRequests.comparedWithZero(
                             key, Txn.Compare.Target.VERSION, Txn.Compare.Relation.GREATER))
                     .addCompares(KvRequests.comparedWithZero(
                             key,
                             Txn.Compare.Target.LEASE,
-                            put.hasTtlMs()
+                            put.expires()
                                     ? Txn.Compare.Relation.NOT_EQUAL
                                     : Txn.Compare.Relation.EQUAL))
-                    .addCompares(KvRequests.hasValue(key, put.getValue()));
+                    .addCompares(KvRequests.hasValue(key, put.value()));
             return Txn.Op.newBuilder().setTxn(check).build();
         }
 

@@ -54,11 +54,8 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
                 "List keys by prefix",
                 "Keys are listed in byte order. The table shortens long values unless"
                         + " you use -o wide. It shows an empty value as \"\".",
-                "A long list is read in pages, all at one revision."
-                        + " If the node fails or the output stands still"
-                        + " for 60 s, the list may continue at a newer one."
-                        + " In JSON, the field 'revision' of each key"
-                        + " is the revision at which that key was read.",
+                "A long list is read in pages, all at one revision. The exit code is 7 if the"
+                        + " history drops that revision before the list is complete.",
                 SnapshotOption.HELP);
         syntax.optionalParameter("PREFIX")
                 .about("list only keys that start with this text (default: all keys)")
@@ -174,6 +171,7 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
                         item.getCreateRevision(),
                         item.getModRevision(),
                         item.getVersion(),
+                        item.hasExpiring() ? (Boolean) item.getExpiring() : null,
                         revision))
                 .toList();
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,11 @@ public final class LeaseTimes {
     private final Path scratch;
     private ByteBuffer entries = ByteBuffer.allocate(ENTRY_BYTES);
     private @Nullable FileChannel overflow;
+
+    /** The positions of the leases that have a key, and of those that have more than one. */
+    private final BitSet used = new BitSet();
+
+    private final BitSet shared = new BitSet();
 
     /** {@code scratch} is the directory for the temporary file. */
     public LeaseTimes(Path scratch) {
@@ -63,17 +69,36 @@ public final class LeaseTimes {
 
     /** Returns the time of a lease, or null if it was not added. */
     public @Nullable Long get(long id) {
+        int position = position(id);
+        return position < 0 ? null : (Long) entries.getLong(position * ENTRY_BYTES + Long.BYTES);
+    }
+
+    /** Counts a key of a lease that was added. Returns whether it is the lease's first. */
+    public boolean addKey(long id) {
+        int position = position(id);
+        boolean first = !used.get(position);
+        (first ? used : shared).set(position);
+        return first;
+    }
+
+    /** Returns whether more than one key of a lease was counted. */
+    public boolean isShared(long id) {
+        int position = position(id);
+        return position >= 0 && shared.get(position);
+    }
+
+    private int position(long id) {
         int low = 0;
         int high = entries.position() / ENTRY_BYTES - 1;
         while (low <= high) {
             int middle = (low + high) >>> 1;
             int order = Long.compareUnsigned(entries.getLong(middle * ENTRY_BYTES), id);
             if (order == 0) {
-                return entries.getLong(middle * ENTRY_BYTES + Long.BYTES);
+                return middle;
             }
             low = order < 0 ? middle + 1 : low;
             high = order > 0 ? middle - 1 : high;
         }
-        return null;
+        return -1;
     }
 }

@@ -23,10 +23,14 @@ public final class NewClusterSource {
      * @throws DamageException if the file is corrupt
      * @throws DirectoryException if the file is unreadable
      */
-    public NewClusterSource(RewindableFile file) {
+    public NewClusterSource(RewindableFile file, long nowMs) {
         this.file = file;
         try {
-            verified = SnapshotFile.open(file.input().name(), file.rewind(), state::open);
+            verified = SnapshotFile.open(
+                    file.input().name(),
+                    file.rewind(),
+                    (header, in) -> state.open(
+                            in, RestoreRule.ofNewCluster(nowMs - header.point().wallTimeMs())));
             contents = verified.end();
         } catch (IOException e) {
             throw file.input().unreadable(SnapshotFile.KIND, e);
@@ -35,6 +39,13 @@ public final class NewClusterSource {
 
     public Contents contents() {
         return contents;
+    }
+
+    /**
+     * Returns how many keys of the file the new cluster does not get, because they have expired.
+     */
+    public long expiredKeys() {
+        return state.droppedKeys();
     }
 
     SnapshotHeader header() {

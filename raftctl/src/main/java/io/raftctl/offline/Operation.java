@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,13 +42,16 @@ public record Operation(
         return branch != null && branch.endsWith("else");
     }
 
-    /** Returns whether this is the condition that the key was last written before the revision. */
-    public boolean isWrittenBefore(byte[] other, long revision) {
+    /**
+     * Returns whether this is a condition that the key was last written at or before a revision.
+     */
+    public boolean expects(byte[] other, long revision) {
         return op.equals("if")
                 && end == null
                 && Arrays.equals(key, other)
-                && detail.equals(words(Comparison.Target.MOD_REVISION, Comparison.Relation.LESS)
-                        + " " + revision);
+                && Stream.of(Comparison.Relation.LESS, Comparison.Relation.EQUAL)
+                        .map(relation -> words(Comparison.Target.MOD_REVISION, relation))
+                        .anyMatch(words -> detail.equals(words + " " + revision));
     }
 
     private static String words(Comparison.Target target, Comparison.Relation relation) {

@@ -1,6 +1,7 @@
 package io.raftctl.offline;
 
 import io.raftd.kv.KeyValueStore;
+import io.raftd.kv.command.QueryResult.LeaseInfo;
 import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.node.port.StateMachine;
 import io.raftd.protocol.wire.SnapshotInfo;
@@ -15,12 +16,15 @@ import io.raftd.storage.snapshot.SnapshotWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +44,9 @@ public final class Replay {
 
     /** The last entry applied, or null before the first. */
     private @Nullable SnapshotPoint point;
+
+    /** The entries of the last page that are not applied yet. */
+    private final Deque<Entry> fetched = new ArrayDeque<>();
 
     /**
      * Describes a file that {@link #writeTo} has written.
@@ -88,18 +95,33 @@ public final class Replay {
 
     /** Applies the entries up to {@code lastIndex}. {@code progress} gets the index reached. */
     public void advance(long lastIndex, LongConsumer progress) {
+        advance(lastIndex, source::records, progress);
+    }
+
+    /** Takes the entries from {@code records}, which reads a page of them from an index on. */
+    public void advance(long lastIndex, LongFunction<byte[]> records, LongConsumer progress) {
         while (index() < lastIndex) {
-            space.checkForGrowth();
-            for (Entry entry : RecordDecoder.entries(source.records(index() + 1), index() + 1)) {
-                if (entry.index() > lastIndex) {
-                    return;
-                }
-                apply(entry);
+            if (fetched.isEmpty() || fetched.getFirst().index() != index() + 1) {
+                space.checkForGrowth();
+                fetched.clear();
+                RecordDecoder.entries(records.apply(index() + 1), index() + 1)
+                        .forEach(fetched::add);
+            }
+            while (!fetched.isEmpty() && index() < lastIndex) {
+                apply(fetched.removeFirst());
             }
             if (index() < lastIndex) {
                 progress.accept(index());
             }
         }
+    }
+
+    /** Returns when a lease would end without a renewal, by the leader's clock, or null if none. */
+    public @Nullable Long deadlineMs(long lease) {
+        LeaseInfo found = reader().currentLeases().get(lease, 0);
+        return found == null || point == null
+                ? null
+                : (Long) (point.wallTimeMs() + found.remainingMs());
     }
 
     /** Returns the index of the last entry applied. */

@@ -106,7 +106,7 @@ public final class RewindableFile implements Closeable {
     }
 
     /** Returns the error for a file whose content differs between two reads. */
-    DamageException modified() {
+    public DamageException modified() {
         return new DamageException(
                 input.name() + " changed during the restore",
                 List.of(),

@@ -4,13 +4,15 @@ import io.raftd.accounts.Accounts;
 import io.raftd.kv.StateReader;
 import io.raftd.kv.StateSummary;
 import io.raftd.kv.command.Item;
+import io.raftd.protocol.Txns;
+import io.raftd.protocol.wire.AccountList;
+import io.raftd.protocol.wire.KeyPermission;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.storage.snapshot.DamagedSnapshotException;
 import io.raftd.storage.snapshot.SnapshotHeader;
 import io.raftd.storage.snapshot.SnapshotReader;
-import io.raftd.storage.snapshot.SnapshotReader.Parser;
 import io.raftd.text.Step;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -79,11 +81,15 @@ public final class SnapshotFile {
     private @Nullable StateSummary summary;
     private @Nullable LeaseTimes leases;
 
-    private SnapshotFile(String name, InputStream in, Parser<StateReader> opener)
-            throws IOException {
+    /** Begins to read the state of a file with this header. */
+    interface Opener {
+        StateReader open(SnapshotHeader header, InputStream state) throws IOException;
+    }
+
+    private SnapshotFile(String name, InputStream in, Opener opener) throws IOException {
         this.name = name;
         reader = new SnapshotReader(in);
-        state = reader.parsePart(opener);
+        state = reader.parsePart(part -> opener.open(reader.header(), part));
     }
 
     /** Returns whether the stream starts like a snapshot. The stream keeps its position. */
@@ -120,7 +126,7 @@ public final class SnapshotFile {
 
     /** Reads up to the first key. The caller must close the stream. */
     public static SnapshotFile open(String name, InputStream in) throws IOException {
-        return open(name, in, StateReader::open);
+        return open(name, in, (_, state) -> StateReader.open(state));
     }
 
     /** Also notes what {@link #deadlineMs} needs, in an empty table. */
@@ -128,7 +134,7 @@ public final class SnapshotFile {
             throws IOException {
         try {
             SnapshotFile file =
-                    open(name, in, state -> StateReader.openWithLeases(state, leases::add));
+                    open(name, in, (_, state) -> StateReader.openWithLeases(state, leases::add));
             file.leases = leases;
             return file;
         } finally {
@@ -150,8 +156,7 @@ public final class SnapshotFile {
     }
 
     /** Works like {@link #open(String, InputStream)}, but {@code opener} begins the state. */
-    static SnapshotFile open(String name, InputStream in, Parser<StateReader> opener)
-            throws IOException {
+    static SnapshotFile open(String name, InputStream in, Opener opener) throws IOException {
         PushbackInputStream peeked = new PushbackInputStream(in, BoltFile.START_BYTES);
         byte[] start = peeked.readNBytes(BoltFile.START_BYTES);
         peeked.unread(start);
@@ -212,9 +217,22 @@ public final class SnapshotFile {
                 : Math.min(nowMs, header().point().wallTimeMs()) + remainingMs;
     }
 
-    /** Returns the users and roles. */
-    Accounts accounts() {
-        return state.accounts();
+    /** Returns the users, with the hashes of their passwords, and the roles. */
+    public AccountList accounts() {
+        Accounts saved = state.accounts();
+        AccountList.Builder list = AccountList.newBuilder().setEnabled(saved.isEnabled());
+        saved.users()
+                .forEach((user, details) -> list.addUsersBuilder()
+                        .setName(user)
+                        .addAllRoles(details.roles())
+                        .setPasswordHash(details.hash()));
+        saved.roles().forEach((role, permissions) -> {
+            AccountList.Role.Builder added = list.addRolesBuilder().setName(role);
+            permissions.forEach(each -> added.addPermissionsBuilder()
+                    .setType(KeyPermission.Type.valueOf(each.type().name()))
+                    .setKeys(Txns.span(each.keys())));
+        });
+        return list.build();
     }
 
     /** Returns the next key in byte order, or null after the last one. */

@@ -9,8 +9,10 @@ import org.jspecify.annotations.Nullable;
  * Chooses the revision at which saved keys continue in another cluster.
  *
  * <p>Revisions are lock tokens, so they must exceed those of every cluster that has had these keys,
- * and nothing records those clusters. The revision is therefore the time in microseconds. No
- * cluster writes that fast, so each of the earlier ones is still below it.
+ * and nothing records those clusters. The revision therefore comes from the clock, and grows by 100
+ * in a millisecond. No cluster keeps writing that fast, so each of the earlier ones is still below
+ * it. Counted from 2026, it has at most 14 digits for 31 years, which is all that Lua's cjson
+ * writes.
  */
 public final class StartRevision {
     /** The least distance from the saved revision if the clock is behind. */
@@ -19,8 +21,16 @@ public final class StartRevision {
     /** Many JSON parsers round the numbers from here on. */
     public static final long LIMIT = 1L << 53;
 
-    /** A later time counts as this one, in the year 2191, which leaves space below the limit. */
-    private static final long LATEST_MS = 7_000_000_000_000L;
+    /** The least revision with 15 digits. */
+    private static final long LONG_REVISION = 100_000_000_000_000L;
+
+    /** The start of 2026. */
+    private static final long EPOCH_MS = 1_767_225_600_000L;
+
+    private static final long PER_MS = 100;
+
+    /** A later time counts as this one, in 2057, which leaves space below 15 digits. */
+    private static final long LATEST_MS = EPOCH_MS + 980_000_000_000L;
 
     private StartRevision() {}
 
@@ -31,7 +41,10 @@ public final class StartRevision {
      * @param bump the least distance from {@code saved} that the operator demands, or null
      */
     public static long of(long saved, long savedAtMs, @Nullable Long bump, long nowMs) {
-        long clock = Math.max(0, Math.min(nowMs, LATEST_MS)) * 1000;
+        long timeMs = Math.clamp(nowMs, 0, LATEST_MS);
+        // Release 2.0.0 took the time in microseconds, so other clusters with such keys may be
+        // there.
+        long clock = saved >= LONG_REVISION ? timeMs * 1000 : (timeMs - EPOCH_MS) * PER_MS;
         if (bump != null) {
             return Math.max(clock, saved + bump);
         }
@@ -40,9 +53,9 @@ public final class StartRevision {
         return behind ? Math.max(clock, saved + MARGIN) : clock;
     }
 
-    /** Returns the revision for a backup that is restored now. */
-    public static long of(SnapshotFile.Contents backup, @Nullable Long bump) {
-        long start = of(backup.revision(), backup.timeMs(), bump, System.currentTimeMillis());
+    /** Returns the revision for a backup that is restored at this time. */
+    public static long of(SnapshotFile.Contents backup, @Nullable Long bump, long nowMs) {
+        long start = of(backup.revision(), backup.timeMs(), bump, nowMs);
         if (bump != null && start >= LIMIT) {
             throw new DirectoryException(
                     ErrorCode.USAGE,

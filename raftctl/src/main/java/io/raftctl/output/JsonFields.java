@@ -78,6 +78,10 @@ public final class JsonFields {
         return value.getAsBoolean();
     }
 
+    public @Nullable Boolean boolOrNull(String name) {
+        return isNull(name) ? null : (Boolean) bool(name);
+    }
+
     /** Returns a nested object. */
     public JsonFields member(String name) {
         return new JsonFields(object(present(name), name));

@@ -3,6 +3,7 @@ package io.raftctl.recover;
 import io.raftctl.offline.DamageException;
 import io.raftctl.offline.Directories;
 import io.raftctl.offline.DirectoryException;
+import io.raftctl.offline.RestoreRule;
 import io.raftctl.offline.StartRevision;
 import io.raftctl.offline.StoppedDirectory;
 import io.raftctl.recover.Survivor.Position;
@@ -324,8 +325,9 @@ final class RecoverApply implements AutoCloseable {
             KeyValueStore state = (KeyValueStore) found.replay(old, new KeyValueStore());
             long saved = ((StoreReader) state.query(StoreReader.QUERY)).revision();
             long savedAtMs = Objects.requireNonNull(found.end()).wallTimeMs();
-            long start = StartRevision.of(saved, savedAtMs, null, System.currentTimeMillis());
-            return state.forNewCluster(start - saved);
+            long nowMs = System.currentTimeMillis();
+            long start = StartRevision.of(saved, savedAtMs, null, nowMs);
+            return state.forNewCluster(start - saved, RestoreRule.ofNewCluster(nowMs - savedAtMs));
         } catch (IllegalStateException e) {
             throw new DamageException(
                     "cannot replay the log in " + dataDir,

@@ -17,7 +17,7 @@ import io.raftd.text.Step;
 
 import java.util.List;
 import java.util.UUID;
-import java.util.function.ToLongFunction;
+import java.util.function.Function;
 
 /**
  * Gives a cluster without users those of a backup, and then lets the restore run.
@@ -57,7 +57,7 @@ final class AccountCopy {
     }
 
     /** Copies the accounts, and returns the result of {@code restore}, which gets an admin. */
-    long around(AccountList saved, ToLongFunction<ClusterClient> restore) {
+    <T> T around(AccountList saved, Function<ClusterClient, T> restore) {
         globals.fence().check(client);
         addUser(
                 change(Action.ADD_USER)
@@ -77,7 +77,7 @@ final class AccountCopy {
         }
         if (!saved.getEnabled()) {
             deleteTemporaryUser(client);
-            return restore.applyAsLong(client);
+            return restore.apply(client);
         }
         apply(change(Action.GRANT_ROLE).setUser(TEMPORARY_USER).setRole("root"));
         Outcome enabled = send(client, change(Action.ENABLE));
@@ -91,7 +91,7 @@ final class AccountCopy {
                     throw new Failure(ErrorCode.FAILED, "authentication is still off")
                             .withNext("run this command again");
                 }
-                return restore.applyAsLong(admin);
+                return restore.apply(admin);
             } catch (Failure e) {
                 throw e.then(Step.note(
                         "the cluster now has the backup's users; log in as one with --user"));

@@ -31,21 +31,16 @@ final class KeyDiff {
 
     /** Compares all keys. The last rows are held back until {@link #flush}. */
     void compare(KeyCursor<KeyValue> before, KeyCursor<KeyValue> after) {
-        KeyMerge merge = new KeyMerge(after, added -> add(new Difference(null, added)));
-        while (before.peek() != null) {
-            KeyValue old = before.advance();
-            add(new Difference(old, merge.match(old.getKey())));
+        for (KeyMerge.Match match : KeyMerge.of(before, after)) {
+            if (match.hasSameValue()) {
+                unchanged++;
+            } else {
+                add(new Difference(match.left(), match.right()));
+            }
         }
-        merge.end();
     }
 
     private void add(Difference row) {
-        if (row.before() != null
-                && row.after() != null
-                && row.before().getValue().equals(row.after().getValue())) {
-            unchanged++;
-            return;
-        }
         counts.merge(row.type(), 1L, Long::sum);
         expiring += row.isExpiring() ? 1 : 0;
         batch.add(row);

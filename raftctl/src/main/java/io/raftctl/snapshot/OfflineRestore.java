@@ -54,29 +54,44 @@ final class OfflineRestore {
     static void run(Globals globals, Arguments args) {
         String address = checked(args);
         try (RewindableFile file = args.file.open(globals)) {
-            NewClusterSource source = new NewClusterSource(file);
+            NewClusterSource source =
+                    new NewClusterSource(file, globals.machine().currentTimeMillis());
             Contents contents = source.contents();
             NewCluster.checkEmpty(args.directory);
             NewCluster[] created = new NewCluster[1];
-            long[] start = {StartRevision.of(contents, args.bump)};
+            long[] start = {
+                StartRevision.of(contents, args.bump, globals.machine().currentTimeMillis())
+            };
             ChangePlan plan = new ChangePlan(
                     "Create a new cluster in " + args.directory + "?",
-                    consequences(args, address, contents));
+                    consequences(args, address, source));
             plan.carryOut(globals, args.dryRun, () -> {
                 // The question may have been open while another cluster was created.
-                start[0] = StartRevision.of(contents, args.bump);
+                start[0] = StartRevision.of(
+                        contents, args.bump, globals.machine().currentTimeMillis());
                 long skipped = start[0] - contents.revision();
                 created[0] = NewCluster.create(source, skipped, args.directory, args.id, address);
             });
             globals.output()
-                    .print(new Report(args, address, file.input(), contents, start[0], created[0]));
+                    .print(new Report(args, address, file.input(), source, start[0], created[0]));
         }
     }
 
-    private static List<String> consequences(Arguments args, String address, Contents contents) {
+    private static long keys(NewClusterSource source) {
+        return source.contents().keys() - source.expiredKeys();
+    }
+
+    private static String leftOut(NewClusterSource source) {
+        long expired = source.expiredKeys();
+        return expired == 0 ? "" : ", without " + Phrases.count(expired, "expired key");
+    }
+
+    private static List<String> consequences(
+            Arguments args, String address, NewClusterSource source) {
         return List.of(
                 "Now    " + args.directory + " has no data",
-                "After  " + RestoreDocument.state(contents.keys(), contents),
+                "After  " + RestoreDocument.state(keys(source), source.contents())
+                        + leftOut(source),
                 "       " + args.id + " (" + address + ") is the only voter of a new cluster");
     }
 
@@ -95,18 +110,19 @@ final class OfflineRestore {
             Arguments args,
             String address,
             InputFile file,
-            Contents contents,
+            NewClusterSource source,
             long startRevision,
             @Nullable NewCluster created)
             implements Document {
         @Override
         public void text(TextPage page) {
             if (created == null) {
-                consequences(args, address, contents).forEach(page::line);
+                consequences(args, address, source).forEach(page::line);
                 return;
             }
             page.line("Created cluster " + created.id().substring(0, 8) + " with "
-                    + Phrases.count(contents.keys(), "key") + " from " + file.name());
+                    + Phrases.count(keys(source), "key") + " from " + file.name()
+                    + leftOut(source));
             StartAdvice advice = new StartAdvice(address);
             page.next(advice.withReminder(List.of(
                     advice.start(args.id, args.directory)
@@ -118,6 +134,7 @@ final class OfflineRestore {
 
         @Override
         public void json(Json json) {
+            Contents contents = source.contents();
             json.change(args.dryRun, true)
                     .put("clusterId", created == null ? null : created.id())
                     .object(
@@ -130,7 +147,8 @@ final class OfflineRestore {
                     .put("address", address)
                     .put("dataDir", args.directory.toAbsolutePath().toString())
                     .put("file", file.path().toString())
-                    .put("keys", contents.keys())
+                    .put("keys", keys(source))
+                    .put("skippedKeys", source.expiredKeys())
                     .put("sessions", contents.sessions())
                     .put("revision", contents.revision())
                     .put("startRevision", startRevision);

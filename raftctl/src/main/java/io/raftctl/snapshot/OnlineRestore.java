@@ -1,11 +1,11 @@
 package io.raftctl.snapshot;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
+import io.raftctl.backup.RestoreSource;
 import io.raftctl.backup.RestoreSteps;
 import io.raftctl.backup.SnapshotTimeouts;
+import io.raftctl.backup.StateSpace;
 import io.raftctl.backup.TransferMeter;
-import io.raftctl.cli.CodedException;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
@@ -13,30 +13,27 @@ import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.Store;
-import io.raftctl.cluster.WideTxn;
 import io.raftctl.cluster.WriteBatches;
 import io.raftctl.diagnosis.Assessment;
-import io.raftctl.offline.Expiry;
-import io.raftctl.offline.InputFile;
-import io.raftctl.offline.RestoreSource;
+import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.offline.StartRevision;
 import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 import io.raftd.client.ClusterClient;
 import io.raftd.kv.command.Item;
-import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.Page;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Restore;
 import io.raftd.protocol.wire.Restoring;
 import io.raftd.protocol.wire.Scan;
-import io.raftd.protocol.wire.Txn;
+import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,56 +45,97 @@ import org.jspecify.annotations.Nullable;
 final class OnlineRestore {
     private final Globals globals;
     private final SnapshotTimeouts timeouts;
-    private final InputFile file;
+    private final RestoreSource source;
     private final RestoreGuard guard;
+    private final ExpiringKeys expiring;
 
-    OnlineRestore(Globals globals, SnapshotTimeouts timeouts, InputFile file, RestoreGuard guard) {
+    OnlineRestore(
+            Globals globals, SnapshotTimeouts timeouts, RestoreSource source, RestoreGuard guard) {
         this.globals = globals;
         this.timeouts = timeouts;
-        this.file = file;
+        this.source = source;
         this.guard = guard;
+        expiring = new ExpiringKeys(globals, source);
     }
 
     /**
      * Performs the restore, or only plans it in a dry run. {@code bump} is the value of
      * --bump-revision.
      */
-    RestoreDocument execute(RestoreSource source, @Nullable Long bump, boolean dryRun) {
-        if (source.bytes() > RestoreSource.maxBytes()) {
-            throw new Failure(
-                            ErrorCode.TOO_LARGE,
-                            file.name() + " is too large to restore into a running cluster")
-                    .withDetails(List.of("its keys and values need " + Phrases.size(source.bytes())
-                            + "; the limit is " + Phrases.size(RestoreSource.maxBytes())))
-                    .withNext("create a new cluster from it with --data-dir, --id and --listen");
-        }
+    void run(@Nullable Long bump, boolean dryRun) {
+        checkFileSize();
         try (ClusterProbe probe = new ClusterProbe(globals)) {
             ClusterView view = view(probe);
-            RestoreDocument plan = plan(probe, view, source, bump);
-            guard.check(probe.client(), plan.keysBefore(), plan.accounts());
+            ClusterClient client = probe.client();
+            client.setLaterTimeout(globals.timeout(Globals.STALL_TIMEOUT));
+            Lineage lineage = lineage(view);
+            Scan any = Scan.newBuilder().setLimit(1).build();
+            Page now = Failure.check(client.scan(any)).response().getPage();
+            RestoredAccounts accounts = RestoredAccounts.ofWhole(source.contents(), client);
+            NodeView leader = view.leaderNode();
+            StateSpace space = new StateSpace(Objects.requireNonNullElse(
+                    leader == null ? null : leader.status(), Status.getDefaultInstance()));
+
+            // The state grows by at most the backup, so the exact changes seldom matter.
+            boolean protects = now.getKeys() > 0 && guard.protectsKeys(client);
+            boolean exact = protects || space.lacks(source.stateBytes());
+            RestorePass pass = expiring.plan(Store.of(client), exact);
+            long growth = exact ? pass.growth() : source.stateBytes();
+            guard.check(client, protects ? pass.lost() : 0, accounts);
+            checkSizes(client, space, growth);
+
+            RestoreDocument plan = new RestoreDocument(
+                    source,
+                    pass,
+                    accounts,
+                    lineage.cluster().toString(),
+                    now.getKeys(),
+                    now.getRevision(),
+                    jumpTo(lineage.cluster(), now.getRevision(), bump),
+                    null);
             if (dryRun) {
-                return plan;
+                globals.output().print(plan);
+                space.report(globals, growth);
+                return;
             }
             globals.confirmation()
                     .ask(
                             "Replace all keys of the cluster? Every later change is lost.",
                             plan.consequences().toArray(String[]::new));
-            long revision = restore(probe.client(), plan, mayHaveWatches(view));
-            plan.accounts().lines().forEach(globals::warn);
-            return new RestoreDocument(
-                    plan.file(),
-                    source,
-                    plan.accounts(),
-                    plan.clusterId(),
-                    plan.keysBefore(),
-                    plan.revisionBefore(),
-                    plan.jumpTo(),
-                    revision);
+            RestoreDocument done = restore(client, plan, lineage.newRestoreId(source.contents()));
+            done.pass().leftOut().forEach(globals::warn);
+            accounts.lines().forEach(globals::warn);
+            globals.output().print(done);
         }
     }
 
-    private RestoreDocument plan(
-            ClusterProbe probe, ClusterView view, RestoreSource source, @Nullable Long bump) {
+    private void checkFileSize() {
+        long bytes = source.totals().bytes();
+        if (bytes > RestoreStep.MAX_BYTES) {
+            throw new Failure(
+                            ErrorCode.TOO_LARGE,
+                            source.input().name()
+                                    + " is too large to restore into a running cluster")
+                    .withDetails(List.of("its keys and values need " + Phrases.size(bytes)
+                            + "; the limit is " + Phrases.size(RestoreStep.MAX_BYTES)))
+                    .withNext("create a new cluster from it with --data-dir, --id and --listen");
+        }
+    }
+
+    /** The nodes would refuse the expiring keys only after the commit. */
+    private void checkSizes(ClusterClient client, StateSpace space, long growth) {
+        space.checkUpload(source.totals().bytes());
+        space.check(growth);
+        Item largest = source.largestExpiring();
+        if (largest != null) {
+            WriteBatches.checkSize(
+                    ByteString.copyFrom(largest.key()),
+                    largest.value().length,
+                    client.maxRequest());
+        }
+    }
+
+    private static Lineage lineage(ClusterView view) {
         UUID cluster = view.clusterId();
         if (cluster == null) {
             throw new Failure(
@@ -105,29 +143,21 @@ final class OnlineRestore {
                             Assessment.of(view).reasonTexts().getFirst())
                     .withNext(Step.run("doctor"));
         }
-        Scan any = Scan.newBuilder().setLimit(1).build();
-        Page now = Failure.check(probe.client().scan(any)).response().getPage();
-        // Clients may know revisions that this cluster has never had, also from after the backup.
-        long saved = source.contents().revision();
-        boolean jumps = bump != null
-                || saved > now.getRevision()
-                || !source.contents().clusterId().equals(cluster.toString());
-        long least = StartRevision.of(source.contents(), bump);
-        return new RestoreDocument(
-                file,
-                source,
-                RestoredAccounts.ofWhole(source.contents(), probe.client()),
-                cluster.toString(),
-                now.getKeys(),
-                now.getRevision(),
-                jumps && least > now.getRevision() ? least : null,
-                null);
+        return new Lineage(
+                cluster,
+                view.nodes().stream()
+                        .flatMap(node -> Stream.ofNullable(node.status()))
+                        .toList());
     }
 
-    private static boolean mayHaveWatches(ClusterView view) {
-        return view.nodes().stream()
-                .flatMap(node -> Stream.ofNullable(node.status()))
-                .anyMatch(status -> status.getFeatureLevel() >= MvccCommand.LEVEL);
+    /** Clients may know revisions that this cluster has never had, also from after the backup. */
+    private @Nullable Long jumpTo(UUID cluster, long revision, @Nullable Long bump) {
+        Contents saved = source.contents();
+        boolean jumps = bump != null
+                || saved.revision() > revision
+                || !saved.clusterId().equals(cluster.toString());
+        long least = StartRevision.of(saved, bump, globals.machine().currentTimeMillis());
+        return jumps && least > revision ? (Long) least : null;
     }
 
     private ClusterView view(ClusterProbe probe) {
@@ -143,26 +173,24 @@ final class OnlineRestore {
         }
     }
 
-    /** Restores the users and the keys, and returns the revision of the permanent keys. */
-    private long restore(ClusterClient client, RestoreDocument plan, boolean watched) {
+    /** Restores the users and the keys. */
+    private RestoreDocument restore(ClusterClient client, RestoreDocument plan, UUID id) {
         Interrupts interrupts = Interrupts.ofThisThread();
         try (interrupts) {
             AccountCopy accounts = new AccountCopy(globals, client);
             if (plan.accounts().copied()) {
-                return accounts.around(
-                        plan.source().accounts(), admin -> restoreKeys(admin, plan, watched));
+                return accounts.around(source.accounts(), admin -> restoreKeys(admin, plan, id));
             }
-            if (plan.source().contents().authentication()) {
+            if (source.contents().authentication()) {
                 accounts.finishEarlierCopy();
             }
-            return restoreKeys(client, plan, watched);
+            return restoreKeys(client, plan, id);
         }
     }
 
     /** The restore is aborted if a failure or an interrupt occurs before the commit. */
-    private long restoreKeys(ClusterClient client, RestoreDocument plan, boolean watched) {
-        RestoreSource source = plan.source();
-        RestoreSteps steps = new RestoreSteps("restore", client, timeouts.begin(globals));
+    private RestoreDocument restoreKeys(ClusterClient client, RestoreDocument plan, UUID id) {
+        RestoreSteps steps = new RestoreSteps("restore", id, client, timeouts.begin(globals));
         try (ProgressReporter progress = globals.progress()) {
             stage(steps, plan, progress);
             Restoring.Builder event = Restoring.newBuilder()
@@ -173,59 +201,9 @@ final class OnlineRestore {
                     Restore.Commit.newBuilder(),
                     failure -> unknown(failure, Math.max(plan.revisionBefore(), steps.revision())));
             globals.invocation().changed();
-            if (watched) {
-                steps.stepPast(revision);
-            }
-            if (source.expiringKeys() > 0) {
-                restoreExpiring(client, source, progress);
-            }
-            return revision;
+            steps.stepPast(revision);
+            return plan.done(expiring.restore(client, revision, progress), revision);
         }
-    }
-
-    /** Writes the expiring keys, which the commit cannot carry. An equal key keeps its lease. */
-    private void restoreExpiring(
-            ClusterClient client, RestoreSource source, ProgressReporter progress) {
-        long[] done = {0};
-        client.setLaterTimeout(globals.timeout(Globals.STALL_TIMEOUT));
-        WriteBatches<Txn.Op> batches = new WriteBatches<>(client, write -> write, writes -> {
-            Store.of(client).call(Request.newBuilder().setTxn(WideTxn.of(writes)));
-            done[0] += writes.size();
-            if (done[0] < source.expiringKeys()) {
-                progress.show(done[0], source.expiringKeys(), "Restoring the expiring keys");
-            }
-        });
-        try {
-            source.forEach(new RestoreSource.Visitor() {
-                @Override
-                public void expiring(Item item, long deadlineMs) {
-                    ByteString key = UnsafeByteOperations.unsafeWrap(item.key());
-                    ByteString value = UnsafeByteOperations.unsafeWrap(item.value());
-                    batches.add(putUnlessEqual(key, value, deadlineMs), key, value);
-                }
-            });
-            batches.flush();
-        } catch (CodedException e) {
-            throw new Failure(
-                            ErrorCode.PARTLY_DONE,
-                            "the restore stopped after the permanent keys and " + done[0] + " of "
-                                    + Phrases.count(source.expiringKeys(), "expiring key"),
-                            Failure.of(e).endpoints())
-                    .withDetails(List.of(String.valueOf(e.getMessage())))
-                    .withNext("remove the cause, and run this command again with --force");
-        }
-    }
-
-    private static Txn.Op putUnlessEqual(ByteString key, ByteString value, long deadlineMs) {
-        Txn.Builder txn = Txn.newBuilder();
-        txn.addComparesBuilder()
-                .setKeys(KeySpan.newBuilder().setKey(key))
-                .setTarget(Txn.Compare.Target.VALUE)
-                .setValue(value);
-        txn.addOtherwiseBuilder()
-                .setPut(Expiry.until(
-                        deadlineMs, Txn.Put.newBuilder().setKey(key).setValue(value)));
-        return Txn.Op.newBuilder().setTxn(txn).build();
     }
 
     private static Failure unknown(Failure failure, long revision) {
@@ -238,7 +216,6 @@ final class OnlineRestore {
     }
 
     private void stage(RestoreSteps steps, RestoreDocument plan, ProgressReporter progress) {
-        RestoreSource source = plan.source();
         try {
             steps.begin(source.totals(), 0);
             TransferMeter meter = new TransferMeter(progress, "Sending the keys");
@@ -247,14 +224,10 @@ final class OnlineRestore {
             source.forEachBatch(batch -> {
                 steps.send(batch);
                 sent[0] += batch.stream().mapToLong(RestoreStep.Pair::bytes).sum();
-                meter.show(sent[0], source.bytes());
+                meter.show(sent[0], source.totals().bytes());
             });
-            if (plan.jumpTo() != null && !steps.advance(plan.jumpTo()) && !guard.force()) {
-                throw new Failure(
-                                ErrorCode.REFUSED,
-                                "lock tokens may repeat, because the revision cannot jump below"
-                                        + " feature level " + RestoreStep.IMPORT_LEVEL)
-                        .withNext(Step.run("feature-level", "raise"), Step.note("or add --force"));
+            if (plan.jumpTo() != null) {
+                steps.advance(plan.jumpTo());
             }
         } catch (RuntimeException e) {
             throw steps.abort(e);

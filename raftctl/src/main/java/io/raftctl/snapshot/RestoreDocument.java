@@ -1,7 +1,6 @@
 package io.raftctl.snapshot;
 
-import io.raftctl.offline.InputFile;
-import io.raftctl.offline.RestoreSource;
+import io.raftctl.backup.RestoreSource;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
@@ -15,14 +14,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The output of {@code raftctl snapshot restore} for a running cluster.
  *
+ * @param pass knows the keys that are left alone
  * @param keysBefore the number of keys before the restore
  * @param revisionBefore the key-value store's revision before the restore
  * @param jumpTo the revision to which the store moves first, or null if it is high enough
  * @param revision the revision after the restore, or null if the restore is only planned
  */
 record RestoreDocument(
-        InputFile file,
         RestoreSource source,
+        RestorePass pass,
         RestoredAccounts accounts,
         String clusterId,
         long keysBefore,
@@ -30,13 +30,27 @@ record RestoreDocument(
         @Nullable Long jumpTo,
         @Nullable Long revision)
         implements Document {
+
+    /** Returns the result of this plan. */
+    RestoreDocument done(RestorePass last, long commitRevision) {
+        return new RestoreDocument(
+                source,
+                last,
+                accounts,
+                clusterId,
+                keysBefore,
+                revisionBefore,
+                jumpTo,
+                commitRevision);
+    }
+
     @Override
     public void text(TextPage page) {
         if (revision == null) {
             consequences().forEach(page::line);
         } else {
-            page.line("Restored " + Phrases.count(source.keys(), "key") + " from " + file.name()
-                    + leftOut());
+            page.line("Restored " + Phrases.count(pass.restored(), "key") + " from "
+                    + source.input().name());
         }
     }
 
@@ -47,9 +61,10 @@ record RestoreDocument(
         Contents contents = source.contents();
         List<String> lines = new ArrayList<>();
         lines.add("Now    " + Phrases.count(keysBefore, "key"));
-        lines.add("After  " + state(source.keys(), contents) + leftOut());
+        lines.add("After  " + state(pass.restored(), contents));
+        lines.addAll(pass.leftOut());
         if (!contents.clusterId().equals(clusterId)) {
-            lines.add(file.name() + " is from another cluster: "
+            lines.add(source.input().name() + " is from another cluster: "
                     + contents.clusterId().substring(0, 8));
         }
         if (jumpTo != null) {
@@ -57,18 +72,6 @@ record RestoreDocument(
         }
         lines.addAll(accounts.lines());
         return lines;
-    }
-
-    private long skippedKeys() {
-        return source.contents().keys() - source.keys();
-    }
-
-    private String leftOut() {
-        return skippedKeys() == 0
-                ? ""
-                : ", without "
-                        + Phrases.count(
-                                skippedKeys(), "lock or expired key", "locks or expired keys");
     }
 
     /** Describes a snapshot by its number of keys and the time of its last entry. */
@@ -80,7 +83,7 @@ record RestoreDocument(
     @Override
     public void json(Json json) {
         Contents contents = source.contents();
-        json.put("file", file.path().toString())
+        json.put("file", source.input().path().toString())
                 .change(revision == null, true)
                 .put("clusterId", clusterId)
                 .put("sourceClusterId", contents.clusterId())
@@ -88,9 +91,9 @@ record RestoreDocument(
                 .put("term", contents.term())
                 .time("createdAt", contents.timeMs())
                 .put("checksum", contents.checksum())
-                .put("keys", source.keys())
-                .put("skippedKeys", skippedKeys())
-                .put("stateBytes", contents.stateBytes())
+                .put("keys", source.keys());
+        pass.leftOutJson(json);
+        json.put("stateBytes", contents.stateBytes())
                 .put("keysBefore", keysBefore)
                 .put("revisionBefore", revisionBefore)
                 .put("revision", revision);

@@ -5,7 +5,6 @@ import io.raftctl.cli.Globals;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftd.client.ClusterClient;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.text.Phrases;
@@ -17,54 +16,58 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * Refuses a restore into a running cluster that needs {@code --force}.
+ * The two safety checks of a restore into a running cluster. Each has an option of its own, so that
+ * a script which always needs one does not also override the other.
  *
  * @param file the name of the backup
+ * @param force whether another cluster's backup may replace keys
+ * @param insecure whether keys that needed a login may become open
  */
-record RestoreGuard(String file, Contents backup, boolean force) {
+record RestoreGuard(String file, Contents backup, boolean force, boolean insecure) {
+    /** Returns whether the restore must not replace or delete any key. */
+    boolean protectsKeys(ClusterClient client) {
+        UUID cluster = Objects.requireNonNull(client.cluster());
+        if (force || backup.clusterId().equals(cluster.toString())) {
+            return false;
+        }
+        Request query =
+                Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()).build();
+        Lineage lineage = new Lineage(
+                cluster,
+                client.askAll(query, Globals.REQUEST_TIMEOUT).stream()
+                        .map(reply -> reply.outcome().response().getStatus())
+                        .toList());
+        return !lineage.includes(backup);
+    }
+
     /**
-     * Fails with all reasons at once, because one {@code --force} overrides them all.
+     * Fails with all reasons at once.
      *
-     * @param lost how many of the cluster's keys the restore replaces or deletes
+     * @param lost how many protected keys the restore would replace or delete
      */
     void check(ClusterClient client, long lost, RestoredAccounts accounts) {
-        if (force) {
-            return;
-        }
         List<String> reasons = new ArrayList<>();
         List<Step> next = new ArrayList<>();
-        UUID cluster = Objects.requireNonNull(client.cluster());
-        UUID origin = UUID.fromString(backup.clusterId());
-        if (lost > 0 && !origin.equals(cluster) && !isParent(origin, client)) {
-            reasons.add(
-                    file + " is from another cluster, " + shortId(origin) + ", and would replace "
-                            + Phrases.count(lost, "key") + " of cluster " + shortId(cluster));
+        if (lost > 0) {
+            reasons.add(file + " is from another cluster, " + shortId(backup.clusterId())
+                    + ", and would replace " + Phrases.count(lost, "key") + " of cluster "
+                    + shortId(String.valueOf(client.cluster())));
             next.add(Step.note("check that this is the cluster and the backup that you mean"));
+            next.add(Step.note("to replace them anyway, add --force"));
         }
-        if (accounts.unprotected()) {
+        if (accounts.unprotected() && !insecure) {
             reasons.add("the keys of " + file + " need a login, but would be open in this cluster");
             next.add(Step.of("turn authentication on first:").command("auth", "enable"));
+            next.add(Step.note("to restore them without passwords, add --insecure"));
         }
         if (!reasons.isEmpty()) {
-            next.add(Step.note("to restore anyway, add --force"));
             throw new Failure(ErrorCode.REFUSED, reasons.getFirst())
                     .withDetails(reasons.subList(1, reasons.size()))
                     .withNext(next);
         }
     }
 
-    /** Returns whether a node says that its cluster was restored or recovered from this one. */
-    private static boolean isParent(UUID origin, ClusterClient client) {
-        Request query =
-                Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()).build();
-        return client.askAll(query, Globals.REQUEST_TIMEOUT).stream()
-                .map(reply -> reply.outcome().response().getStatus())
-                .filter(status -> status.getCluster()
-                        .equals(Uuids.bytes(Objects.requireNonNull(client.cluster()))))
-                .anyMatch(status -> status.getParentCluster().equals(Uuids.bytes(origin)));
-    }
-
-    private static String shortId(UUID cluster) {
-        return cluster.toString().substring(0, 8);
+    private static String shortId(String cluster) {
+        return cluster.substring(0, 8);
     }
 }

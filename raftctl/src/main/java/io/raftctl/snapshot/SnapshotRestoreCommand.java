@@ -1,5 +1,8 @@
 package io.raftctl.snapshot;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.raftctl.backup.RestoreSource;
 import io.raftctl.backup.SnapshotArgument;
 import io.raftctl.backup.SnapshotTimeouts;
 import io.raftctl.cli.Failure;
@@ -7,10 +10,10 @@ import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.config.NodeFile;
-import io.raftctl.offline.RestoreSource;
 import io.raftctl.offline.RewindableFile;
 import io.raftctl.offline.StartRevision;
 import io.raftd.client.ClusterClient;
+import io.raftd.keys.KeyRange;
 import io.raftd.text.Step;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -21,9 +24,6 @@ import org.jspecify.annotations.Nullable;
  * data directory of a new cluster.
  */
 final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
-    /** The largest value of {@code --bump-revision}. */
-    private static final long MAX_BUMP = 1_000_000_000_000_000L;
-
     private final SnapshotArgument file = new SnapshotArgument();
 
     private @Nullable Path directory;
@@ -33,6 +33,7 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
     private @Nullable String prefix;
     private @Nullable Path config;
     private boolean force;
+    private boolean insecure;
     private boolean dryRun;
 
     private final SnapshotTimeouts timeouts = new SnapshotTimeouts();
@@ -45,7 +46,8 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                 "All keys that do not expire change in one write, on all nodes. Until that write,"
                         + " no key changes. The history of earlier changes is discarded.",
                 "The file's expiring keys follow, each with the time that it has left. Locks are"
-                        + " never restored. The cluster's other expiring keys stay in place.",
+                        + " never restored. A key that expires in the cluster stays as it is,"
+                        + " unless the file has it as a permanent key.",
                 "A cluster without users gets the file's users and roles first, with"
                         + " authentication on if the file has it on. The members and the client"
                         + " sessions do not change.",
@@ -60,14 +62,14 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                 "With --data-dir, the command does not restore into a running cluster. It"
                         + " creates a new cluster in DIR and contacts no node.",
                 "That cluster has a new id, one voter, and the file's keys, users and sessions.",
-                "Its history is empty, and each expiring key starts again with its full"
-                        + " time to live. Its revision is the time in microseconds since 1970, so"
+                "Its history is empty. A granted lease starts again with its full time, and a key"
+                        + " from --ttl keeps its deadline. The revision comes from the clock, so"
                         + " that lock tokens (RAFTCTL_LOCK_TOKEN), which are revisions, stay"
                         + " above those of all earlier clusters.",
                 "Add more nodes with 'raftd --join' and 'raftctl member add'.",
                 "",
                 "Input from a pipe is first copied to TMPDIR (default /tmp).",
-                "Exit code 6: DIR is not empty, or the restore needs --force.",
+                "Exit code 6: DIR is not empty, or the restore needs --force or --insecure.",
                 "Exit code 7: the file does not exist.",
                 "Exit code 9: the file is damaged.",
                 "Exit code 10: the restore may or may not have happened.",
@@ -97,9 +99,9 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                 .about("skip at least this many revisions after the file's")
                 .takes(Long.class, value -> bump = value);
         syntax.option("--force")
-                .about("restore although the file is from another cluster, its keys lose their"
-                        + " passwords, or the revision cannot jump")
+                .about("replace keys although the file is from another cluster")
                 .flag(on -> force = on);
+        SharedOptions.insecure(syntax).flag(on -> insecure = on);
         SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
         timeouts.describe(syntax);
         globals().fence().describe(syntax);
@@ -117,9 +119,9 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
             throw Failure.usage("--prefix cannot be used with --data-dir")
                     .withNext("omit --prefix to restore all keys");
         }
-        if (bump != null && (bump < StartRevision.MARGIN || bump > MAX_BUMP)) {
+        if (bump != null && (bump < StartRevision.MARGIN || bump >= StartRevision.LIMIT)) {
             throw Failure.usage("--bump-revision " + bump + " is not between "
-                            + StartRevision.MARGIN + " and " + MAX_BUMP)
+                            + StartRevision.MARGIN + " and 2^53")
                     .withNext("omit it; the revision then comes from the clock");
         }
         if (config != null) {
@@ -162,13 +164,12 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
 
     private void restoreOnline() {
         try (RewindableFile opened = file.open(globals())) {
-            RestoreSource source = RestoreSource.read(
-                    opened, RewindableFile.scratch(globals().console().environment()));
-            RestoreGuard guard = new RestoreGuard(opened.input().name(), source.contents(), force);
+            KeyRange range = KeyRange.prefix(prefix == null ? new byte[0] : prefix.getBytes(UTF_8));
+            RestoreSource source = RestoreSource.read(globals(), opened, range);
+            RestoreGuard guard =
+                    new RestoreGuard(opened.input().name(), source.contents(), force, insecure);
             if (prefix == null) {
-                OnlineRestore restore =
-                        new OnlineRestore(globals(), timeouts, opened.input(), guard);
-                globals().output().print(restore.execute(source, bump, dryRun));
+                new OnlineRestore(globals(), timeouts, source, guard).run(bump, dryRun);
                 if (dryRun) {
                     globals()
                             .hint(Step.note("To see which keys differ:")
@@ -176,8 +177,7 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                 }
             } else {
                 try (ClusterClient client = globals().clients().forBulk()) {
-                    new PrefixRestore(globals(), client, opened.input(), source, prefix)
-                            .run(guard, dryRun);
+                    new PrefixRestore(globals(), client, source, prefix).run(guard, dryRun);
                 }
             }
         }

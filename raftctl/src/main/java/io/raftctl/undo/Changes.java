@@ -1,15 +1,14 @@
 package io.raftctl.undo;
 
+import io.raftctl.backup.ChangeHistory;
 import io.raftctl.backup.PastState;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
-import io.raftctl.cluster.Inquiry;
 import io.raftctl.offline.Replay;
 import io.raftctl.offline.ReplayedChanges;
-import io.raftctl.view.ClusterView;
 import io.raftd.files.ByteMeters;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.ErrorCode;
@@ -27,13 +26,13 @@ import org.jspecify.annotations.Nullable;
 final class Changes {
     private final Globals globals;
     private final ClusterProbe probe;
-    private final History history;
+    private final ChangeHistory history;
     private final KeyRange keys;
     private final IndexRange entries;
     private final Consumer<KeyChange> to;
     private final LongConsumer meter;
     private @Nullable ReplayedChanges replay;
-    private boolean keepsHistory;
+
     private long nextRevision;
 
     /** Whether all changes of the entries have been passed on. Later ones need no old state. */
@@ -47,24 +46,16 @@ final class Changes {
             Consumer<KeyChange> to) {
         this.globals = globals;
         this.probe = probe;
-        this.history = new History(probe.client());
+        this.history = new ChangeHistory(probe.client());
         this.keys = keys;
         this.entries = entries;
         this.to = to;
         meter = globals.delayedProgress().begin("Reading the changes", ByteMeters.UNKNOWN);
     }
 
-    /** Returns the log as the nodes have it after every write that was answered so far. */
-    static ClusterLog log(Globals globals, ClusterProbe probe) {
-        Failure.check(probe.client().barrier());
-        ClusterView view = probe.view(Inquiry.STATUS);
-        return new ClusterLog(globals, probe, ClusterLog.nodes(view));
-    }
-
     /** Chooses between the history and a replay, and passes on the changes up to now. */
-    void begin(ClusterLog log, boolean hasHistory) {
-        keepsHistory = hasHistory;
-        Long revision = hasHistory ? history.revisionOf(entries.from()) : null;
+    void begin(ClusterLog log) {
+        Long revision = history.revisionOf(entries.from());
         if (revision == null) {
             Replay before = PastState.at(globals, probe, log, entries.from() - 1);
             replay = new ReplayedChanges(
@@ -75,24 +66,14 @@ final class Changes {
         catchUp();
     }
 
-    /** Turns the cluster's history on if it is off, so that no later change is missed. */
-    void keepHistory() {
-        if (!keepsHistory) {
-            history.enable();
-            keepsHistory = true;
-        }
-    }
-
     /** Passes on the changes since the last call. */
     void catchUp() {
         if (replay != null) {
-            advance(replay, log(globals, probe));
+            advance(replay, ClusterLog.current(globals, probe));
             nextRevision = replay.revision() + 1;
             passed = true;
         }
-        if (!keepsHistory) {
-            return;
-        }
+
         Long next = history.read(keys, nextRevision, () -> !passed, this::pass);
         if (next != null) {
             nextRevision = next;
@@ -120,7 +101,7 @@ final class Changes {
         try (ProgressReporter progress = globals.progress()) {
             while (changes.index() < log.lastIndex()) {
                 Failure.checkInterrupted();
-                changes.apply(log.records(changes.index() + 1, Mistake.PAGE_BYTES));
+                changes.apply(log.records(changes.index() + 1));
                 if (changes.index() < log.lastIndex()) {
                     progress.show(
                             changes.index() - entries.from(),

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The log entries to undo: all writes in a range, or only those of some callers. */
 final class Mistake {
-    static final int PAGE_BYTES = 1 << 20;
 
     private final IndexRange range;
     private final BitSet selected = new BitSet();
@@ -51,9 +50,8 @@ final class Mistake {
         Mistake mistake = new Mistake(range);
         for (long next = range.from(); next <= range.to(); ) {
             Failure.checkInterrupted();
-            int bytes = next == range.to() ? 1 : PAGE_BYTES;
-            next = RecordDecoder.read(
-                    log.records(next, bytes), next, null, e -> mistake.add(e, by));
+            byte[] records = next == range.to() ? log.records(next, 1) : log.records(next);
+            next = RecordDecoder.read(records, next, null, e -> mistake.add(e, by));
             if (next <= range.to()) {
                 progress.show(
                         next - range.from(), range.to() - range.from(), "Reading entry " + next);

@@ -1,8 +1,12 @@
 package io.raftctl.undo;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.backup.NewLeases;
+import io.raftctl.backup.OldKey;
+import io.raftctl.backup.SizeChange;
 import io.raftctl.offline.Operation;
-import io.raftd.keys.LockKeys;
+import io.raftctl.offline.RestoreRule;
+import io.raftctl.offline.RestoreRule.Kind;
 import io.raftd.protocol.wire.ChangePage.KeyChange;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.KeyValue;
@@ -33,6 +37,9 @@ final class Reversal {
         LEASE_ENDED(
                 "is left out, because its lease has ended",
                 "are left out, because their leases have ended"),
+        DEADLINE_UNKNOWN(
+                "is left out, because its time to live is unknown",
+                "are left out, because their times to live are unknown"),
         LOCK(
                 "is left out, because it belongs to a lock",
                 "are left out, because they belong to locks");
@@ -46,10 +53,17 @@ final class Reversal {
         }
     }
 
-    private static final ByteString LOCKS = ByteString.copyFromUtf8(LockKeys.PREFIX);
-
     /** The key before the mistake. Version 0 means that it did not exist. */
     private final KeyValue before;
+
+    /** The log entry that has changed it. */
+    private final long index;
+
+    /** What {@link #before} counts as today. */
+    private Kind old;
+
+    /** What comes back if the old lease has ended, or null if there was none or it still lives. */
+    private @Nullable OldKey detached;
 
     /** The key as the mistake has left it. */
     private KeyValue after;
@@ -57,18 +71,22 @@ final class Reversal {
     /** The key after the last write of somebody else, or null if there was none. */
     private @Nullable KeyValue later;
 
+    private long laterIndex;
+
     /** Whether an earlier undo brought the key back after somebody else had deleted it again. */
     private boolean corrects;
 
     /** The action that was needed before the key expired, or null if it has not expired. */
     private @Nullable Action beforeExpiry;
 
-    private boolean leaseEnded;
+    private boolean deadlineIsUnknown;
     private boolean done;
 
     Reversal(KeyChange change) {
         before = change.getPrevious();
         after = change.getItem();
+        index = change.getLogIndex();
+        old = Kind.of(present(before)).aged(OldKey.NEVER, 0);
     }
 
     /** Returns the reversal of a write by which an undo brought a key back too late. */
@@ -92,12 +110,14 @@ final class Reversal {
     /** Returns whether the operations of a log entry include the condition of {@link #write}. */
     boolean isAmong(List<Operation> operations) {
         return operations.stream()
-                .anyMatch(op -> op.isWrittenBefore(key().toByteArray(), after.getModRevision()));
+                .anyMatch(op -> op.expects(key().toByteArray(), after.getModRevision()));
     }
 
     /** Returns the action that reverses the mistake itself, ignoring expiries and earlier undos. */
     Action original() {
-        return corrects ? Action.BRING_BACK : Objects.requireNonNullElse(beforeExpiry, action());
+        return corrects
+                ? Action.BRING_BACK
+                : Objects.requireNonNullElse(beforeExpiry, action(Kind.of(present(before))));
     }
 
     ByteString key() {
@@ -109,9 +129,27 @@ final class Reversal {
         return (action() == Action.DELETE ? after : before).getValue();
     }
 
-    /** Returns the lease that the key needs to come back, or 0. */
+    /** Returns the lease that the key had before the mistake, or 0. */
     long lease() {
         return before.getLease();
+    }
+
+    long index() {
+        return index;
+    }
+
+    /** Returns whether it matters if the key's old lease still lives, as is assumed so far. */
+    boolean countsOnOldLease() {
+        return old == Kind.EXPIRING
+                && detached == null
+                && !deadlineIsUnknown
+                && (later == null || later.getVersion() == 0);
+    }
+
+    /** Returns the key that needs a new lease to come back, or null. */
+    @Nullable
+    OldKey detached() {
+        return old == Kind.ABSENT ? null : detached;
     }
 
     /** Returns whether the mistake left the key with a lease, and nobody has written it since. */
@@ -131,7 +169,7 @@ final class Reversal {
 
     /** Records the expiry of the lease that the mistake gave the key. */
     void expired(KeyValue deletion) {
-        beforeExpiry = action();
+        beforeExpiry = action(Kind.of(present(before)));
         after = deletion;
     }
 
@@ -139,12 +177,28 @@ final class Reversal {
         return beforeExpiry != null;
     }
 
-    void writtenSince(KeyValue item) {
-        later = item;
+    void writtenSince(KeyChange change) {
+        later = change.getItem();
+        laterIndex = change.getLogIndex();
     }
 
-    void leaseEnded() {
-        leaseEnded = true;
+    /** Returns the entry of the last write since the mistake, or 0. */
+    long laterIndex() {
+        return laterIndex;
+    }
+
+    /** {@code shared} says whether other keys of the undo had the same lease. */
+    void leaseEnded(long deadlineMs, boolean shared) {
+        detached = new OldKey(key(), before.getValue(), deadlineMs, shared ? lease() : 0);
+    }
+
+    /** Lets the old key count as missing if its time has run out. */
+    void age(long nowMs) {
+        old = detached == null ? old : old.aged(detached.deadlineMs(), nowMs);
+    }
+
+    void deadlineIsUnknown() {
+        deadlineIsUnknown = true;
     }
 
     void done() {
@@ -155,22 +209,28 @@ final class Reversal {
         return done;
     }
 
-    /** Returns whether the key had this value and lease before the mistake. */
+    /** Returns whether this is the key as an undo leaves it, which may be on a new lease. */
     boolean restoredBy(KeyValue item) {
         return item.getVersion() == 0
-                ? before.getVersion() == 0
+                ? old == Kind.ABSENT
                 : before.getVersion() != 0
                         && before.getValue().equals(item.getValue())
-                        && before.getLease() == item.getLease();
+                        && (lease() == 0) == (item.getLease() == 0);
     }
 
     /** Returns whether the mistake has left the key as it found it. */
     boolean isEmpty() {
-        return restoredBy(after);
+        return after.getVersion() == 0
+                ? before.getVersion() == 0
+                : restoredBy(after) && lease() == after.getLease();
     }
 
     Action action() {
-        return before.getVersion() == 0
+        return action(old);
+    }
+
+    private Action action(Kind former) {
+        return former == Kind.ABSENT
                 ? Action.DELETE
                 : after.getVersion() == 0 ? Action.BRING_BACK : Action.REVERT;
     }
@@ -181,27 +241,27 @@ final class Reversal {
         if (done) {
             return null;
         }
-        if (isLock(before) || isLock(after)) {
-            return Obstacle.LOCK;
-        }
         if (later != null) {
             return restoredBy(later) && !corrects
                     ? Obstacle.ALREADY_UNDONE
                     : Obstacle.WRITTEN_SINCE;
         }
-        return leaseEnded ? Obstacle.LEASE_ENDED : null;
+        return switch (RestoreRule.ofUndo(old, Kind.of(present(after)))) {
+            case PUT_BACK, DELETE -> deadlineIsUnknown ? Obstacle.DEADLINE_UNKNOWN : null;
+            case LEAVE_ALONE -> Obstacle.LOCK;
+            case NOTHING ->
+                Kind.of(present(before)) == Kind.LOCK ? Obstacle.LOCK : Obstacle.LEASE_ENDED;
+        };
     }
 
-    /**
-     * Returns whether a key belongs to a lock. The keys of etcd's locks and elections end with the
-     * id of their lease.
-     */
-    private static boolean isLock(KeyValue item) {
-        ByteString key = item.getKey();
-        return key.startsWith(LOCKS)
-                || item.getLease() != 0
-                        && key.endsWith(
-                                ByteString.copyFromUtf8("/" + Long.toHexString(item.getLease())));
+    /** Adds what the write does to the size of the state. */
+    void addTo(SizeChange size) {
+        size.remove(present(after));
+        if (detached() != null) {
+            size.add(Objects.requireNonNull(detached));
+        } else if (old != Kind.ABSENT) {
+            size.add(before);
+        }
     }
 
     /**
@@ -209,17 +269,26 @@ final class Reversal {
      * comes back only if its revision is below that of the deletion, which is true only while it is
      * missing. That condition also shows later runs which deletion the write reversed.
      */
-    Txn.Op write() {
+    Txn.Op write(NewLeases leases) {
         return switch (action()) {
             case DELETE -> deletion(after.getModRevision());
-            case REVERT -> onlyIf(Txn.Compare.Relation.EQUAL, after.getModRevision(), put());
-            case BRING_BACK -> onlyIf(Txn.Compare.Relation.LESS, after.getModRevision(), put());
+            case REVERT -> onlyIf(Txn.Compare.Relation.EQUAL, after.getModRevision(), put(leases));
+            case BRING_BACK ->
+                onlyIf(Txn.Compare.Relation.LESS, after.getModRevision(), put(leases));
         };
     }
 
-    private Txn.Op.Builder put() {
+    private Txn.Op.Builder put(NewLeases leases) {
+        if (detached != null) {
+            return Txn.Op.newBuilder().setPut(leases.put(detached));
+        }
         Txn.Put.Builder put = Txn.Put.newBuilder().setKey(key()).setValue(before.getValue());
         return Txn.Op.newBuilder().setPut(lease() == 0 ? put : put.setLease(lease()));
+    }
+
+    /** Returns the revision on which the condition of {@link #write} depends. */
+    long revision() {
+        return after.getModRevision();
     }
 
     /** Returns a write that deletes the key if it was last written at this revision. */
@@ -239,6 +308,11 @@ final class Reversal {
         return Txn.Op.newBuilder()
                 .setTxn(Txn.newBuilder().addCompares(unchanged).addThen(write))
                 .build();
+    }
+
+    /** Returns a side of a change, or null if the key does not exist there. */
+    private static @Nullable KeyValue present(KeyValue side) {
+        return side.getVersion() == 0 ? null : side;
     }
 
     private KeySpan.Builder span() {

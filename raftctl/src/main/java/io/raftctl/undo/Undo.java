@@ -3,6 +3,7 @@ package io.raftctl.undo;
 import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.backup.NewLeases;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
@@ -18,18 +19,13 @@ import io.raftd.client.Outcome;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.wire.ChangePage.KeyChange;
 import io.raftd.protocol.wire.KeyValue;
-import io.raftd.protocol.wire.LeaseList;
-import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
@@ -52,6 +48,8 @@ final class Undo {
     private final Mistake mistake;
     private final UndoPlan plan;
     private final Changes changes;
+    private final EndedLeases ended;
+    private final NewLeases leases;
     private final Map<Long, Boolean> expiries = new HashMap<>();
     private ClusterLog log;
 
@@ -68,12 +66,14 @@ final class Undo {
         this.globals = globals;
         this.probe = probe;
         store = Store.of(probe.client()).interruptible();
-        log = Changes.log(globals, probe);
+        log = ClusterLog.current(globals, probe);
         try (ProgressReporter progress = globals.progress()) {
             mistake = Mistake.read(log, range, by, progress);
         }
         plan = new UndoPlan(mistake::includes, this::isExpiry, this::operations);
         changes = new Changes(globals, probe, keys, range, this::observe);
+        ended = new EndedLeases(globals, probe, range.to());
+        leases = new NewLeases(globals.machine(), probe.client());
     }
 
     Mistake mistake() {
@@ -81,10 +81,10 @@ final class Undo {
     }
 
     /** Returns the plan, without changing anything. */
-    UndoPlan plan(boolean hasHistory) {
+    UndoPlan plan() {
         if (mistake.timeMs() != null) {
-            changes.begin(log, hasHistory);
-            checkLeases(plan.reversed());
+            changes.begin(log);
+            ended.resolve(plan.changed().toList());
             if (plan.changed().findAny().isEmpty()) {
                 mistake.findOriginal(log);
             }
@@ -107,38 +107,36 @@ final class Undo {
 
     private LogEntry.@Nullable Write write(long index) {
         if (index > log.lastIndex()) {
-            log = Changes.log(globals, probe);
+            log = ClusterLog.current(globals, probe);
         }
         List<LogEntry> read = new ArrayList<>();
         RecordDecoder.read(log.records(index, 1), index, null, read::add);
         return read.getFirst().write();
     }
 
-    /** Leaves out the keys whose leases have ended. Returns whether there were any. */
-    private boolean checkLeases(Collection<Reversal> reversals) {
-        Set<Long> ended = reversals.stream()
-                .map(Reversal::lease)
-                .filter(lease -> lease != 0)
-                .collect(Collectors.toCollection(HashSet::new));
-        LeaseOp.Read.Builder read = LeaseOp.Read.newBuilder();
-        for (boolean more = true; more && !ended.isEmpty(); ) {
-            LeaseList page = store.leases(read);
-            for (LeaseList.Entry lease : page.getLeasesList()) {
-                ended.remove(lease.getId());
-                read.setAfterId(lease.getId());
-            }
-            more = page.getMore();
-        }
-        reversals.stream().filter(r -> ended.contains(r.lease())).forEach(Reversal::leaseEnded);
-        return !ended.isEmpty();
+    /** Returns whether an earlier run of this undo has written some keys back. */
+    boolean hasRunBefore() {
+        return plan.leftOut(Reversal.Obstacle.ALREADY_UNDONE).stream()
+                .collect(Collectors.groupingBy(Reversal::laterIndex))
+                .entrySet()
+                .stream()
+                .anyMatch(entry -> {
+                    List<Operation> written = operations(entry.getKey());
+                    return entry.getValue().stream().anyMatch(each -> each.isAmong(written));
+                });
+    }
+
+    /** Fails if the plan lacks keys, because their deadlines are unknown. */
+    void checkComplete() {
+        ended.checkKnown(plan);
     }
 
     /** Reverses the changes. {@code progress} gets the number of keys that are done. */
     void run(LongConsumer progress) {
-        changes.keepHistory();
+
         changes.catchUp();
         WriteBatches<Reversal> batches =
-                new WriteBatches<>(probe.client(), Reversal::write, batch -> {
+                new WriteBatches<>(probe.client(), each -> each.write(leases), batch -> {
                     send(batch);
                     progress.accept(reversed);
                 });
@@ -151,16 +149,22 @@ final class Undo {
     }
 
     private void send(List<Reversal> batch) {
+        batch.stream()
+                .filter(r -> !r.isDone())
+                .forEach(r -> r.age(globals.machine().currentTimeMillis()));
         List<Reversal> due = batch.stream()
                 .filter(r -> !r.isDone() && r.obstacle() == null && !r.isEmpty())
                 .toList();
         if (due.isEmpty()) {
             return;
         }
-        List<Txn.Op> ops = due.stream().map(Reversal::write).toList();
-        Outcome outcome = store.attempt(WideTxn.of(ops));
+        List<Long> expected = due.stream().map(Reversal::revision).toList();
+        Outcome outcome = leases.write(
+                due.stream().flatMap(each -> Stream.ofNullable(each.detached())).toList(),
+                () -> store.attempt(
+                        WideTxn.of(due.stream().map(each -> each.write(leases)).toList())));
         if (outcome.response().getRejection().getCause() == Rejection.Cause.LEASE_NOT_FOUND
-                && checkLeases(due)) {
+                && ended.resolve(due)) {
             send(due);
             return;
         }
@@ -168,7 +172,7 @@ final class Undo {
         writes++;
         globals.invocation().changed();
         sentRevision = result.getRevision();
-        List<TxnResult.OpResult> results = WideTxn.results(result, ops.size());
+        List<TxnResult.OpResult> results = WideTxn.results(result, due.size());
         for (int i = 0; i < due.size(); i++) {
             if (result.getResultsOmitted() || !results.get(i).getTxn().hasFailedCompare()) {
                 sent.put(due.get(i).key(), due.get(i));
@@ -179,7 +183,7 @@ final class Undo {
         sendCorrections();
         // A key that has just expired needs another condition.
         send(IntStream.range(0, due.size())
-                .filter(i -> !due.get(i).isDone() && !due.get(i).write().equals(ops.get(i)))
+                .filter(i -> !due.get(i).isDone() && due.get(i).revision() != expected.get(i))
                 .mapToObj(due::get)
                 .toList());
     }
@@ -219,7 +223,7 @@ final class Undo {
             return List.of();
         }
         IndexRange range = new IndexRange(ownEntries.first(), ownEntries.last());
-        List<String> words = new ArrayList<>(List.of("undo", range.toString()));
+        List<String> words = new ArrayList<>(List.of("undo", "--index", range.toString()));
         if (range.to() - range.from() >= ownEntries.size()) {
             Stream.of(range.from(), range.to())
                     .map(index -> requireNonNull(requireNonNull(write(index)).session()))

@@ -1,5 +1,9 @@
 package io.raftctl.undo;
 
+import io.raftctl.backup.ChangeHistory;
+import io.raftctl.backup.Revisions;
+import io.raftctl.backup.SizeChange;
+import io.raftctl.backup.StateSpace;
 import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.CodedException;
 import io.raftctl.cli.Failure;
@@ -13,6 +17,7 @@ import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
+import io.raftctl.cluster.Store;
 import io.raftctl.offline.MemoryException;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
@@ -26,6 +31,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -33,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl undo}: reverses what some log entries did to the keys. */
 public final class UndoCommand extends Verb implements Callable<Integer> {
+    private @Nullable String bare;
     private @Nullable String entries;
     private @Nullable String revisions;
     private String prefix = "";
@@ -47,19 +54,26 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
                         + " was. This works for puts, deletes, transactions, and the entry that"
                         + " commits a restore. 'raftctl log show' finds the entries.",
                 "A key that was written since stays, also if that happens during the undo. An"
-                        + " expiring key comes back if its lease still lives. A lock never does.",
-                "Up to 127 keys change atomically, but Kubernetes' objects one by one.",
+                        + " expiring key comes back with the time that it has left. A lock"
+                        + " never does.",
+                "Up to 128 keys change atomically, but Kubernetes' objects one by one.",
                 "If the command stops partway, run it again.",
-                "If the history no longer has the change, raftctl replays the log, which takes as"
-                        + " much memory as a node's state.",
+                "If the history no longer has the change, or a key's lease has ended, raftctl"
+                        + " replays the log, which takes as much memory as a node's state.",
+                "Exit code 6: later writes leave nothing to undo, or --yes came with a bare"
+                        + " INDEX that is also another write's revision.",
                 "Exit code 7: no node reaches back to the entries.",
                 "Exit code 11: only some of the keys were written back.");
         syntax.optionalParameter("INDEX")
+                .about("short for --index; scripts should write the option")
+                .takes(String.class, value -> bare = value);
+        syntax.option("--index")
+                .label("INDEX")
                 .about("index of the entry, or FROM..TO for several")
                 .takes(String.class, value -> entries = value);
         syntax.option("--revision")
                 .label("REVISION")
-                .about("instead of INDEX, a revision from kv put or kv history, or FROM..TO;"
+                .about("instead of an index, a revision from kv put or kv history, or FROM..TO;"
                         + " kv incr prints a value, not a revision")
                 .takes(String.class, value -> revisions = value);
         syntax.option("--prefix")
@@ -73,10 +87,10 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
         SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
         globals().fence().describe(syntax);
         syntax.examples(
-                "raftctl undo 8214",
+                "raftctl undo --index 8214",
                 "raftctl undo --revision 7730",
-                "raftctl undo 8214..9000 --by web --prefix app/",
-                "raftctl undo 8214 --dry-run -o wide");
+                "raftctl undo --index 8214..9000 --by web --prefix app/",
+                "raftctl undo --index 8214 --dry-run -o wide");
     }
 
     @Override
@@ -88,14 +102,12 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
             KeyRange keys = KeyRange.prefix(prefix.getBytes(StandardCharsets.UTF_8));
 
             ClusterView view = probe.view(Inquiry.STATUS);
-            if (revisions == null && keepsHistory(view) && !globals().format().isJson()) {
-                pointOutRevision(probe, given);
+            if (bare != null) {
+                checkUnambiguous(probe, given);
             }
-            IndexRange range = revisions == null
-                    ? given
-                    : Revisions.entries(globals(), probe, keepsHistory(view), given);
+            IndexRange range = revisions == null ? given : entriesOf(probe, given);
             Undo undo = new Undo(globals(), probe, range, by, keys);
-            UndoPlan plan = undo.plan(keepsHistory(view));
+            UndoPlan plan = undo.plan();
             UndoReport report = new UndoReport(
                     undo.mistake(),
                     revisions == null ? null : given,
@@ -103,6 +115,11 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
                     ClusterLog.nowMs(view),
                     globals().format() == OutputFormat.WIDE);
             if (plan.reversed().isEmpty()) {
+                undo.checkComplete();
+                if (!plan.leftOut(Reversal.Obstacle.WRITTEN_SINCE).isEmpty()
+                        && !undo.hasRunBefore()) {
+                    throw report.blocked(prefix);
+                }
                 report.lines().forEach(globals()::say);
                 globals().output().print("unchanged", members(report, undo, false, List.of()));
                 return 0;
@@ -114,6 +131,11 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
                 }
                 run(undo, plan.reversed().size());
                 printResult(report, undo);
+                undo.checkComplete();
+            } else {
+                SizeChange size = new SizeChange();
+                plan.reversed().forEach(reversal -> reversal.addTo(size));
+                StateSpace.of(Store.of(probe.client())).report(globals(), size.bytes());
             }
             return 0;
         } catch (OutOfMemoryError e) {
@@ -122,34 +144,46 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
     }
 
     private IndexRange given() {
-        if (entries != null && revisions == null) {
-            return IndexRange.parse(entries);
+        List<String> named =
+                Stream.of(bare, entries, revisions).filter(Objects::nonNull).toList();
+        if (named.isEmpty()) {
+            throw Failure.usage("--index or --revision is missing")
+                    .withNext(Step.of("find the entry:").command("log", "show", "--since", "15m"));
         }
-        if (revisions != null && entries == null) {
-            return IndexRange.parseRevisions(revisions);
+        if (named.size() > 1) {
+            throw Failure.usage("only one of INDEX, --index and --revision can be given")
+                    .withNext("omit the others");
         }
-        throw entries == null
-                ? Failure.usage("INDEX or --revision is missing")
-                        .withNext(
-                                Step.of("find the entry:").command("log", "show", "--since", "15m"))
-                : Failure.usage("INDEX cannot be used with --revision")
-                        .withNext("omit one of them");
+        return revisions == null
+                ? IndexRange.parse(named.getFirst())
+                : IndexRange.parseRevisions(revisions);
     }
 
-    /** An operator may have taken the number from {@code kv put}, which prints a revision. */
-    private void pointOutRevision(ClusterProbe probe, IndexRange given) {
-        long index = new History(probe.client()).indexOf(given.to());
-        if (index > 0 && index != given.to()) {
+    private IndexRange entriesOf(ClusterProbe probe, IndexRange given) {
+        Revisions search = new Revisions(globals(), probe);
+        return new IndexRange(search.indexOf(given.from()), search.indexOf(given.to()));
+    }
+
+    /**
+     * A bare number may come from {@code kv put}, which prints a revision. A person sees the plan
+     * before anything changes, but a script does not.
+     */
+    private void checkUnambiguous(ClusterProbe probe, IndexRange given) {
+        if (!new ChangeHistory(probe.client()).mayBeOtherWrites(given.from(), given.to())) {
+            return;
+        }
+        if (globals().confirmation().isGiven()) {
+            throw new Failure(ErrorCode.REFUSED, given + " could be an index or a revision")
+                    .unchanged()
+                    .withNext(
+                            "for a revision, as kv put prints it, write --revision " + given,
+                            "for an index, as log show prints it, write --index " + given);
+        }
+        if (!globals().format().isJson()) {
             globals()
                     .say("Taking " + given + " as an index; for a revision, as kv put prints it,"
                             + " write --revision " + given);
         }
-    }
-
-    private static boolean keepsHistory(ClusterView view) {
-        return view.nodes().stream()
-                .flatMap(node -> Stream.ofNullable(node.status()))
-                .anyMatch(status -> status.getCoordination().getHistoryLimitBytes() > 0);
     }
 
     private void run(Undo undo, long keys) {

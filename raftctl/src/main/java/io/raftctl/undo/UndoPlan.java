@@ -56,7 +56,7 @@ final class UndoPlan {
                     && known.isAmong(operations.apply(change.getLogIndex()))) {
                 keys.put(item.getKey(), Reversal.correcting(change));
             } else {
-                known.writtenSince(item);
+                known.writtenSince(change);
             }
         }
     }

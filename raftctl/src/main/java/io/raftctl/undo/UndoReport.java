@@ -2,11 +2,15 @@ package io.raftctl.undo;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.protobuf.ByteString;
+import io.raftctl.cli.Failure;
 import io.raftctl.output.Json;
 import io.raftctl.output.Text;
 import io.raftctl.undo.Reversal.Action;
 import io.raftctl.undo.Reversal.Obstacle;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
+import io.raftd.text.Step;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,6 +113,39 @@ record UndoReport(
     /** Returns whether an earlier run may have done a part of the work. */
     boolean isRepetition() {
         return !plan.leftOut(Obstacle.ALREADY_UNDONE).isEmpty();
+    }
+
+    /**
+     * Returns the refusal of a plan that later writes have left empty. Its advice stays within
+     * {@code prefix}, or the longer one that the keys in question share.
+     */
+    Failure blocked(String prefix) {
+        List<Reversal> blocked = plan.leftOut(Obstacle.WRITTEN_SINCE);
+        long last = blocked.stream().mapToLong(Reversal::laterIndex).max().orElseThrow();
+        IndexRange wider = new IndexRange(
+                mistake.range().from(), Math.max(last, mistake.range().to()));
+        List<String> words = new ArrayList<>(List.of("undo", "--index", wider.toString()));
+        String shared = sharedText(blocked.getFirst().key(), blocked.getLast().key());
+        String scope = shared.length() > prefix.length() ? shared : prefix;
+        if (!scope.isEmpty()) {
+            words.add("--prefix=" + scope);
+        }
+        return new Failure(ErrorCode.REFUSED, "the undo would overwrite later writes")
+                .unchanged()
+                .withDetails(lines())
+                .withNext(Step.of("to undo those too, check the plan of:").command(words));
+    }
+
+    /** Returns the printable ASCII with which two keys both begin. */
+    private static String sharedText(ByteString a, ByteString b) {
+        int length = 0;
+        while (length < Math.min(a.size(), b.size())
+                && a.byteAt(length) == b.byteAt(length)
+                && a.byteAt(length) >= ' '
+                && a.byteAt(length) <= '~') {
+            length++;
+        }
+        return a.substring(0, length).toStringUtf8();
     }
 
     String question() {

@@ -101,7 +101,8 @@ class ManyKeysIT {
                     .hasSize(2);
         }
 
-        assertThat(cli.run("undo", index, "-y").out()).contains("9,000 keys in 28 writes");
+        assertThat(cli.run("undo", "--index", index, "-y").out())
+                .contains("9,000 keys in 28 writes");
         assertThat(cli.run("kv", "import").out()).isEqualTo("unchanged\n");
     }
 }

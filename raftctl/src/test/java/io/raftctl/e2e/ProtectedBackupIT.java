@@ -46,7 +46,7 @@ class ProtectedBackupIT {
     private void assertRefused(String words, String... reasons) {
         Cli.Result result = attempt(words);
         assertThat(result.exit()).as(result.err()).isEqualTo(6);
-        assertThat(result.err()).contains(reasons).contains("--force");
+        assertThat(result.err()).contains(reasons);
     }
 
     /** Kills the node, and starts it again with what {@code fill} puts into its empty directory. */
@@ -82,20 +82,22 @@ class ProtectedBackupIT {
         String whole = "snapshot restore " + file + " --yes";
         assertThat(run(whole + ROOT).err()).contains("2 users").doesNotContain("no password");
 
+        checkThatOnlyAnAdminExportsAnEndedLease();
         run("auth disable --yes" + ROOT);
         for (String restore : List.of(whole, whole + " --prefix pay/")) {
             run("kv del pay/key");
-            assertRefused(restore, "would be open", "auth enable");
+            assertRefused(restore + " --force", "would be open", "auth enable", "--insecure");
             assertRefused(restore + " --dry-run", "would be open");
             assertThat(attempt("kv get pay/key").exit()).isEqualTo(7);
-            Cli.Result done = run(restore + " --force -o json");
+            Cli.Result done = run(restore + " --insecure -o json");
             assertThat(done.json().get("unprotected").getAsBoolean()).isTrue();
         }
 
         startOver(() -> {});
         run("kv put pay/other 1");
         assertRefused(whole + " --prefix pay/", "another cluster", "would be open");
-        assertRefused(whole, "another cluster");
+        assertRefused(whole + " --prefix pay/ --insecure", "another cluster", "--force");
+        assertRefused(whole, "another cluster", "--force");
         // This is what a restore leaves if it is killed while it copies the users.
         run("user add raftctl-restore:lost");
         run("user add app:half");
@@ -109,6 +111,19 @@ class ProtectedBackupIT {
         run("user grant-role raftctl-restore root" + ROOT);
         run(whole + " --force" + ROOT);
         assertThat(run("user list" + ROOT).out()).isEqualTo(users);
+    }
+
+    private void checkThatOnlyAnAdminExportsAnEndedLease() {
+        String export = "kv export pay/ --at "
+                + run("kv put pay/token t --ttl 1h" + ROOT).out().strip();
+        run("kv del pay/token" + ROOT);
+
+        Cli.Result reader = attempt(export + " --user app:pw");
+
+        assertThat(reader.exit()).as(reader.err()).isEqualTo(11);
+        assertThat(reader.err()).contains("'pay/token'", "as an admin");
+        assertThat(reader.out()).contains("pay/key", "exportFailed");
+        assertThat(run(export + ROOT).out()).contains("pay/token", "expiresAt");
     }
 
     @Test
@@ -152,11 +167,11 @@ class ProtectedBackupIT {
         LiveNode node = cluster.get("n1");
         startOver(() ->
                 run(whole + " --id n1 --listen " + node.address() + " --data-dir " + node.data()));
-        run("kv put /licence/7 spoilt --ttl 1h");
+        run("kv put /licence/7 spoilt");
         run(whole + " --prefix /licence/");
         assertThat(run("kv get /licence/7").out()).isEqualTo("valid\n");
-        run("kv put /licence/7 spoilt --ttl 1h");
-        run(whole);
-        assertThat(run("kv get /licence/7").out()).isEqualTo("valid\n");
+        run("kv put /licence/7 taken --ttl 1h");
+        assertThat(run(whole).err()).contains("Left alone", "'/licence/7'");
+        assertThat(run("kv get /licence/7").out()).isEqualTo("taken\n");
     }
 }

@@ -104,8 +104,8 @@ class UndoIT {
             }
 
             String index = entry.get("index").getAsString();
-            killHalfway(cluster, client, "undo", index, "--yes");
-            String said = cluster.inside("undo", index, "--yes").out();
+            killHalfway(cluster, client, "undo", "--index", index, "--yes");
+            String said = cluster.inside("undo", "--index", index, "--yes").out();
 
             done.set(true);
             others.join();
@@ -144,7 +144,7 @@ class UndoIT {
         send(put.build());
         String retry = send(put.build());
 
-        assertThat(daemons.inside("undo", retry, "--yes").err())
+        assertThat(daemons.inside("undo", "--index", retry, "--yes").err())
                 .contains("only repeated entry " + original + "; undo that one");
     }
 
@@ -161,7 +161,7 @@ class UndoIT {
         assertThat(daemons.inside("undo", "4", "--dry-run").err()).contains("write --revision 4");
         assertThat(daemons.inside("undo", newestIndex(daemons, "d"), "--dry-run")
                         .err())
-                .isEmpty();
+                .doesNotContain("--revision");
         assertThat(daemons.inside("undo", "--revision", "5", "--yes").err()).contains("\n  - d\n");
         JsonObject undo = newest(daemons, "--prefix", "d");
         assertThat(undo.get("description").getAsString()).isEqualTo("txn: del d (conditional)");
@@ -178,9 +178,8 @@ class UndoIT {
         assertThat(daemons.inside("kv", "get", "d").out()).contains("wrong");
         assertThat(daemons.inside("undo", "--revision", "99").err())
                 .contains("no write made revision 99: the newest is 7");
-        assertThat(daemons.inside("undo", "3", "--revision", "1").err())
-                .contains("cannot be used with");
-        assertThat(daemons.inside("undo").err()).contains("INDEX or --revision is missing");
+        assertThat(daemons.inside("undo", "3", "--revision", "1").err()).contains("only one of");
+        assertThat(daemons.inside("undo").err()).contains("--index or --revision is missing");
     }
 
     /** Sends a write with its own session, and returns the index of its entry. */
@@ -254,14 +253,13 @@ class UndoIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void bringsExpiringKeysBackWhileTheirLeasesLiveAndLocksNever(boolean historyDropped)
-            throws InterruptedException {
+    void bringsExpiringKeysBackAndLocksNever(boolean historyDropped) throws InterruptedException {
         daemons.bootstrap(1);
         daemons.awaitHealthy();
         try (RaftdClient client = RaftdClient.connect(daemons.endpoints());
                 HeldLease lease = client.lease(BOUND)) {
             client.put("app/leased", "v", lease);
-            client.put("app/timed", "v", BOUND);
+            client.put("app/timed", "v", Duration.ofHours(1));
             client.put("app/lock/" + Long.toHexString(lease.id()), "", lease);
             client.put("app/plain", "v");
             client.delete(Keys.prefix("app/"));
@@ -277,22 +275,19 @@ class UndoIT {
                 dropHistory(daemons);
             }
 
-            assertThat(daemons.succeed("undo", deletion, "--yes").out())
-                    .contains(
-                            "Brought back 2 keys",
-                            "its lease has ended: app/timed",
-                            "a lock: app/lock/");
+            assertThat(daemons.succeed("undo", "--index", deletion, "--yes").out())
+                    .contains("Brought back 3 keys", "a lock: app/lock/");
             assertThat(daemons.succeed("undo", expiring, "--dry-run").out())
                     .contains("changed 1 key");
-            daemons.succeed("undo", expiring, "--yes");
+            daemons.succeed("undo", "--index", expiring, "--yes");
             assertThat(daemons.succeed("undo", created, "--dry-run").err())
                     .contains("created only keys that have expired since");
 
-            assertThat(scan(client)).containsOnlyKeys("app/leased", "app/plain");
+            assertThat(scan(client)).containsOnlyKeys("app/leased", "app/plain", "app/timed");
             assertThat(daemons.look("kv", "get", "kept").get("value").getAsString())
                     .isEqualTo("right");
             client.revoke(lease.id());
-            assertThat(scan(client)).containsOnlyKeys("app/plain");
+            assertThat(scan(client)).containsOnlyKeys("app/plain", "app/timed");
         }
     }
 
@@ -311,10 +306,10 @@ class UndoIT {
         String put = newestIndex(daemons, "app/c");
         assertThat(daemons.succeed("undo", put, "--dry-run").out())
                 .contains("changed 1 key", "~ app/c");
-        daemons.look("undo", put, "--yes");
+        daemons.look("undo", "--index", put, "--yes");
         daemons.look("snapshot", "restore", backup, "--yes");
 
-        daemons.look("undo", newestIndex(daemons, "app/"), "--yes");
+        daemons.look("undo", "--index", newestIndex(daemons, "app/"), "--yes");
 
         try (RaftdClient client = RaftdClient.connect(daemons.endpoints())) {
             assertThat(scan(client)).isEqualTo(Map.of("app/a", "2", "app/c", "2"));

@@ -71,7 +71,7 @@ class UndoModelIT {
         boolean oneWriter = random.nextBoolean();
         String prefix = root + (random.nextInt(3) == 0 ? "1" : "");
         List<String> undo = new ArrayList<>(
-                List.of("undo", first.index + ".." + to, "--prefix", prefix, "--yes"));
+                List.of("undo", "--index", first.index + ".." + to, "--prefix", prefix, "--yes"));
         if (oneWriter) {
             undo.addAll(List.of("--by", session(first.index)));
         }

@@ -4,8 +4,15 @@ import static io.raftctl.etcd.ClientPrograms.awaitOutput;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.e2e.OperatedCluster;
+import io.raftctl.e2e.ProcessCluster;
+import io.raftd.client.api.HeldLock;
+import io.raftd.client.api.RaftdClient;
+import io.raftd.fixture.LiveNode;
 import io.raftd.testing.Running;
 import io.raftd.testing.Subprocess;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -36,6 +43,63 @@ class EtcdLibrariesIT {
                 .isEqualTo("passed\n");
         daemons.look(
                 "snapshot", "verify", programs.directory().resolve("backup").toString());
+    }
+
+    @Test
+    void holdersKeepTheirLocksThroughEveryKindOfRestore() throws Exception {
+        daemons.bootstrap(1);
+        daemons.awaitHealthy();
+        LiveNode node = daemons.get("n1");
+        String earlier = programs.directory().resolve("earlier.snap").toString();
+        String later = programs.directory().resolve("later.snap").toString();
+        try (RaftdClient client = RaftdClient.connect(daemons.reach(ProcessCluster.BOUND))) {
+            // The backup has both locks with other holders, and with time left.
+            try (HeldLock _ = client.lock("job")) {
+                client.put("/locks/job", "former holder", Duration.ofHours(1));
+                daemons.look("snapshot", "save", earlier);
+                client.delete("/locks/job");
+            }
+            programs.provide("python_lock.py");
+            Running python = programs.start("/usr/bin/python3", "python_lock.py " + node.address());
+            awaitOutput(python, "held");
+            try (HeldLock ours = client.lock("job")) {
+                daemons.look("kv", "put", "/plain", "1");
+                daemons.look("snapshot", "restore", earlier, "--prefix", "/", "--yes");
+                daemons.look("kv", "put", "/plain", "2");
+                String revision = daemons.look("snapshot", "restore", earlier, "--yes")
+                        .get("revision")
+                        .getAsString();
+                daemons.look("undo", "--revision", revision, "--yes");
+                Path etcd = Files.write(
+                        programs.directory().resolve("etcd.db"),
+                        new SampleDatabase(1)
+                                .lease(7, 600)
+                                .put("/locks/job", "in etcd", 7)
+                                .put("/other", "", 0)
+                                .backup());
+                daemons.look("import", "etcd", "--file", etcd.toString(), "--yes");
+                client.fenced(ours).put("/plain", "still the holder");
+
+                daemons.look("snapshot", "save", later);
+                node.kill();
+                OperatedCluster.delete(node.data());
+                daemons.look(
+                        "snapshot",
+                        "restore",
+                        later,
+                        "--yes",
+                        "--data-dir=" + node.data(),
+                        "--id=n1",
+                        "--listen",
+                        node.address());
+                node.start();
+                daemons.awaitHealthy();
+                assertThat(daemons.inside("kv", "scan", "/raftctl/locks/").out())
+                        .contains(Long.toHexString(ours.id()));
+                Files.createFile(programs.directory().resolve("stop"));
+                assertThat(python.finish()).isEqualTo("held\npassed\n");
+            }
+        }
     }
 
     /** jetcd needs other versions of Netty and protobuf, so it gets its own class path and JVM. */

@@ -262,8 +262,8 @@ class ImportEtcdIT {
 
             etcd.delete("c");
             assertFailed(importFile(etcd.backup(), ""), 2, "Replace the keys of the last import");
-            assertThat(importFile(etcd.file(), "--yes").err())
-                    .contains("has no checksum", "deleted 1 key ('c')");
+            assertFailed(
+                    importFile(etcd.file(), "--yes"), 11, "is no backup", "deleted 1 key ('c')");
             assertThat(all(raftd).getKvsList().equals(etcd.keys())).isTrue();
             assertThat(all(raftd).getHeader().getRevision()).isEqualTo(5_000_005);
 
@@ -284,8 +284,8 @@ class ImportEtcdIT {
 
             put(raftd, bytes("mine"), ByteString.EMPTY, 8);
             etcd.bump(100).put("d", "", 0).user("root", "root").authentication(true);
-            assertFailed(importFile(etcd.backup(), ""), 6, "behind passwords", "--force");
-            assertThat(importFile(etcd.backup(), "--force").err())
+            assertFailed(importFile(etcd.backup(), ""), 6, "behind passwords", "--insecure");
+            assertThat(importFile(etcd.backup(), "--insecure").err())
                     .contains("clients have written", "the keys are open to every client");
             assertThat(contents(raftd)).hasSize(4);
             assertThat(created("d")).isEqualTo(5_000_107);
@@ -439,8 +439,8 @@ class ImportEtcdIT {
         String export = "export etcd --prefix app/ --yes -o json --from %s --endpoints %s"
                 .formatted(daemons.endpoints(), source.endpoints());
         assertThat(Launchers.inside(login, List.of(export.split(" "))).err())
-                .contains("REFUSED", "behind passwords", "--force");
-        assertThat(Launchers.inside(login, List.of((export + " --force").split(" ")))
+                .contains("REFUSED", "behind passwords", "--insecure");
+        assertThat(Launchers.inside(login, List.of((export + " --insecure").split(" ")))
                         .err())
                 .contains("etcd has authentication off", "etcd keeps its history");
         assertThat(source.inside("kv", "get", "app/leased").out()).isEqualTo("alive\n");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode.Answer;
-import io.raftctl.cluster.Store;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.protocol.ErrorCode;
@@ -25,7 +24,7 @@ class ImportedLeasesTest {
 
     private final FakeCluster cluster = new FakeCluster();
     private final ClusterClient client = new ClusterClient(ClientOptions.of(cluster.endpoints()));
-    private final ImportedLeases leases = new ImportedLeases(Store.of(client));
+    private final ImportedLeases leases = new ImportedLeases(client);
 
     @AfterEach
     void close() {

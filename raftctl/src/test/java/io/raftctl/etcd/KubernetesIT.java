@@ -134,7 +134,13 @@ class KubernetesIT {
         LiveNode node = daemons.move("n1", 2);
         node.start();
         daemons.awaitLeader();
-        daemons.succeed("import", "etcd", "--file", programs.directory() + "/old/member/snap/db");
+        assertThat(daemons.inside(
+                                "import",
+                                "etcd",
+                                "--file",
+                                programs.directory() + "/old/member/snap/db")
+                        .err())
+                .contains("the copy is made, but the file is no backup");
         node.stop();
         daemons.move("n1", 1).start();
         scaleTo(4);

@@ -32,9 +32,13 @@ class MergingImportTest {
     }
 
     private Cli.Result merge(String... more) {
+        return merge(etcd.backup(), more);
+    }
+
+    private Cli.Result merge(byte[] file, String... more) {
         cluster.on(OpCase.TXN, (node, request, body) -> answer(request.getTxn()));
         return cluster.cli()
-                .stdin(etcd.backup())
+                .stdin(file)
                 .run(Stream.concat(
                                 Stream.of("import", "etcd", "--merge", "--file", "-"),
                                 Stream.of(more))
@@ -75,6 +79,31 @@ class MergingImportTest {
     }
 
     @Test
+    void fileThatIsNoBackupIsCopiedButMayLackWrites() {
+        etcd.put("a", "1", 0);
+
+        Cli.Result result = merge(etcd.file());
+
+        assertThat(result.exit()).isEqualTo(ErrorCode.PARTLY_DONE.exit());
+        assertThat(result.err()).contains("the copy is made", "etcdctl snapshot save");
+        assertThat(storedKeys()).containsExactly("a");
+    }
+
+    @Test
+    void mergeThatMayNotRaiseTheRevisionWritesNothing() {
+        etcd.bump(REVISION).put("a", "1", 0);
+        cluster.on(
+                OpCase.RESTORE,
+                (node, request, body) -> Answer.failed(ErrorCode.DENIED, "no admin"));
+
+        for (Cli.Result result : List.of(merge("--dry-run"), merge())) {
+            assertThat(result.exit()).isEqualTo(6);
+            assertThat(result.err()).contains("revision 100 is below etcd's 102", "as an admin");
+        }
+        assertThat(storedKeys()).isEmpty();
+    }
+
+    @Test
     void errorNamesTheKeyThatIsTooLargeByItself() {
         etcd.put("a", "small", 0).put("b", "x".repeat(LIMIT), 0).put("c", "small", 0);
         Cli.Result result = merge();
@@ -85,15 +114,15 @@ class MergingImportTest {
     }
 
     @Test
-    void keysBehindPasswordsBecomeOpenOnlyByForce() {
+    void keysBehindPasswordsBecomeOpenOnlyIfInsecure() {
         etcd.put("secret", "x", 0).user("root", "root").authentication(true);
         cluster.on(OpCase.AUTH_READ, (node, request, body) -> Answer.of(Response.newBuilder()));
         assertThat(merge("--dry-run").exit()).isZero();
-        Cli.Result result = merge();
+        Cli.Result result = merge("--force");
         assertThat(result.exit()).isEqualTo(6);
-        assertThat(result.err()).contains("behind passwords", "--force");
+        assertThat(result.err()).contains("behind passwords", "--insecure");
         assertThat(storedKeys()).isEmpty();
-        assertThat(merge("--force").exit()).isZero();
+        assertThat(merge("--insecure").exit()).isZero();
         assertThat(storedKeys()).containsExactly("secret");
     }
 }

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Builds a database of etcd. Pages and nodes are small, so that few keys make a deep tree. */
-final class SampleDatabase {
+public final class SampleDatabase {
     static final int PAGE = 512;
 
     /** This has the form of a bcrypt hash, and matches no password. */
@@ -37,14 +37,14 @@ final class SampleDatabase {
     /** A record of a leaf, or a child of a branch. */
     private record Element(byte[] key, byte[] value, long child) {}
 
-    SampleDatabase(long revision) {
+    public SampleDatabase(long revision) {
         this.revision = revision;
         for (String name : List.of("auth", "authRoles", "authUsers", "key", "lease", "meta")) {
             buckets.put(name, new TreeMap<>(Arrays::compareUnsigned));
         }
     }
 
-    SampleDatabase put(String key, String value, long lease) {
+    public SampleDatabase put(String key, String value, long lease) {
         revision++;
         KeyValuePair.Builder pair = present
                 .getOrDefault(
@@ -77,7 +77,7 @@ final class SampleDatabase {
         return add("meta", "finishedCompactRev".getBytes(UTF_8), stored(compacted, ""));
     }
 
-    SampleDatabase lease(long id, long seconds) {
+    public SampleDatabase lease(long id, long seconds) {
         return add(
                 "lease",
                 ByteBuffer.allocate(Long.BYTES).putLong(id).array(),
@@ -129,7 +129,7 @@ final class SampleDatabase {
     }
 
     /** Returns the file with a checksum at its end. */
-    byte[] backup() {
+    public byte[] backup() {
         byte[] file = file();
         Sha256 sha = new Sha256();
         sha.update(file, 0, file.length);

@@ -111,7 +111,7 @@ class KvCommandTest {
         assertThat(cli.run("kv", "get", "k", "-o", "json").out())
                 .isEqualTo("{\"schema\":1,\"key\":\"k\",\"keyBase64\":\"aw==\",\"value\":\"värde\","
                         + "\"valueBase64\":\"dsOkcmRl\",\"createRevision\":3,\"modRevision\":5,"
-                        + "\"version\":2,\"revision\":9}\n");
+                        + "\"version\":2,\"revision\":9,\"expiring\":null}\n");
         assertThat(cli.run("kv", "get", "k", "--raw", "-o", "json").exit()).isEqualTo(2);
     }
 
@@ -203,7 +203,7 @@ class KvCommandTest {
         cluster.on(OpCase.SCAN, (node, request, body) -> {
             requests.add(request);
             boolean first = request.getScan().getAfter().isEmpty();
-            Page.Builder page = Page.newBuilder().setRevision(first ? 20 : 21).setMore(first);
+            Page.Builder page = Page.newBuilder().setRevision(20).setMore(first);
             return Answer.of(Response.newBuilder()
                     .setPage(
                             first
@@ -215,7 +215,7 @@ class KvCommandTest {
         assertThat(lines.out().lines().skip(2))
                 .containsExactly("{\"schema\":1,\"key\":\"c\",\"keyBase64\":\"Yw==\",\"value\":"
                         + "\"v\\n\",\"valueBase64\":\"dgo=\",\"createRevision\":1,"
-                        + "\"modRevision\":2,\"version\":3,\"revision\":21}");
+                        + "\"modRevision\":2,\"version\":3,\"revision\":20,\"expiring\":null}");
         assertThat(requests)
                 .extracting(r -> r.getScan().getPrefix().toStringUtf8())
                 .containsExactly("p", "p");

@@ -34,7 +34,7 @@ class NewClusterSourceTest {
             Files.write(path, verified);
             try (RewindableFile file =
                     RewindableFile.open(new InputFile(path, InputStream.nullInputStream()), dir)) {
-                NewClusterSource source = new NewClusterSource(file);
+                NewClusterSource source = new NewClusterSource(file, 0);
                 Files.write(path, changed);
                 assertThatThrownBy(() -> NewCluster.create(
                                 source, StartRevision.MARGIN, data, "n9", "127.0.0.1:7009"))

@@ -4,8 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.raftctl.backup.RestoreSource;
+import io.raftctl.cli.Cli;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.offline.SnapshotFile.MemberInfo;
+import io.raftd.keys.KeyRange;
 import io.raftd.kv.BulkState;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.model.Configuration;
@@ -139,7 +142,8 @@ class SnapshotFileTest {
         SampleSnapshot.write(path, new BulkState(512, 512), 'a');
         List<byte[]> restored = new ArrayList<>();
         try (RewindableFile file = RewindableFile.open(input(path), dir)) {
-            RestoreSource source = RestoreSource.read(file, dir);
+            RestoreSource source =
+                    RestoreSource.read(new Cli().globals(), file, KeyRange.prefix(new byte[0]));
             source.forEachBatch(batch -> batch.forEach(pair -> restored.add(pair.key())));
             assertThat(source.contents().keys()).isEqualTo(5);
             assertThat(source.keys()).isEqualTo(3);

@@ -3,11 +3,14 @@ package io.raftctl.offline;
 import static io.raftctl.offline.StartRevision.MARGIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 /** Tests the revision of a new cluster with right and wrong clocks. */
 class StartRevisionTest {
     private static final long NOW_MS = 1_800_000_000_000L;
+    private static final long CLOCK = StartRevision.of(5, 0, null, NOW_MS);
+    private static final long DIGITS_14 = 99_999_999_999_999L;
 
     @Test
     void restoresInQuickSuccessionKeepGrowing() {
@@ -22,7 +25,7 @@ class StartRevisionTest {
 
     @Test
     void clockThatIsBehindLeavesTheMargin() {
-        long saved = NOW_MS * 1000;
+        long saved = CLOCK;
         assertThat(StartRevision.of(saved, 0, null, NOW_MS - 1)).isEqualTo(saved + MARGIN);
         assertThat(StartRevision.of(saved, NOW_MS + 9, null, NOW_MS + 1)).isEqualTo(saved + MARGIN);
         assertThat(StartRevision.of(5, 0, null, 60_000)).isEqualTo(5 + MARGIN);
@@ -33,12 +36,26 @@ class StartRevisionTest {
     void absurdClockStaysBelowTheLimit() {
         long first = StartRevision.of(5, NOW_MS, null, Long.MAX_VALUE);
         assertThat(StartRevision.of(first, NOW_MS, null, Long.MAX_VALUE))
-                .isBetween(first + MARGIN, StartRevision.LIMIT - 1);
+                .isBetween(first + MARGIN, DIGITS_14);
+    }
+
+    @Test
+    void luaCanWriteTheRevisionForThirtyYears() {
+        long in2056 = Instant.parse("2056-12-31T00:00:00Z").toEpochMilli();
+        assertThat(StartRevision.of(CLOCK, NOW_MS, null, in2056)).isBetween(CLOCK + 1, DIGITS_14);
+    }
+
+    @Test
+    void backupWithSixteenDigitsStaysAboveTheClustersThatWereMadeFromIt() {
+        long saved = NOW_MS * 1000;
+        long madeADayLater = (NOW_MS + 86_400_000) * 1000;
+        assertThat(StartRevision.of(saved, NOW_MS, null, NOW_MS + 2 * 86_400_000))
+                .isGreaterThan(madeADayLater + MARGIN);
     }
 
     @Test
     void bumpNeverLowersTheRevision() {
-        long clock = NOW_MS * 1000;
+        long clock = CLOCK;
         assertThat(StartRevision.of(5, 0, MARGIN, NOW_MS)).isEqualTo(clock);
         assertThat(StartRevision.of(clock - 1, 0, MARGIN, NOW_MS)).isEqualTo(clock - 1 + MARGIN);
     }

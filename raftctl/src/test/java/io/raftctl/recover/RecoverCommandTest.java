@@ -6,8 +6,10 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.Cli.Result;
+import io.raftctl.offline.RestoreRule;
 import io.raftctl.offline.SampleCluster;
 import io.raftctl.offline.SampleLog;
+import io.raftctl.offline.StartRevision;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.node.port.StateMachine;
@@ -140,9 +142,13 @@ class RecoverCommandTest {
             StateMachine recovered = opened.restore(new KeyValueStore());
             KeyValueStore old = cluster.state(entries);
             assertThat(revision(recovered))
-                    .isBetween(startMs * 1000, System.currentTimeMillis() * 1000);
+                    .isBetween(
+                            StartRevision.of(0, 0, null, startMs),
+                            StartRevision.of(0, 0, null, System.currentTimeMillis()));
             assertThat(recovered.digest())
-                    .isEqualTo(old.forNewCluster(revision(recovered) - revision(old))
+                    .isEqualTo(old.forNewCluster(
+                                    revision(recovered) - revision(old),
+                                    RestoreRule.ofNewCluster(0))
                             .digest());
         }
     }

@@ -1,5 +1,7 @@
 package io.raftctl.snapshot;
 
+import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode;
 import io.raftctl.cli.FakeNode.Answer;
@@ -8,6 +10,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Restore;
+import io.raftd.protocol.wire.TxnResult;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -37,10 +40,23 @@ final class FakeStore {
     FakeStore(FakeCluster cluster) {
         cluster.on(OpCase.SCAN, this::scan);
         cluster.on(OpCase.RESTORE, this::restore);
+        cluster.on(OpCase.LEASE, (node, request, body) -> Answer.of(Response.newBuilder()));
+        cluster.on(OpCase.TXN, FakeStore::range);
     }
 
     String values() {
         return values.toString();
+    }
+
+    private static Answer range(FakeNode node, Request request, byte[] body) {
+        Response.Builder response = Response.newBuilder();
+        TxnResult.OpResult.Builder page = response.getTxnBuilder().addResultsBuilder();
+        for (int i = 0; i < 7; i++) {
+            page.addItemsBuilder()
+                    .setKey(ByteString.copyFromUtf8("present" + i))
+                    .setVersion(1);
+        }
+        return Answer.of(response);
     }
 
     private Answer scan(FakeNode node, Request request, byte[] body) {

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.Cli.Result;
+import io.raftctl.offline.RestoreRule;
 import io.raftctl.offline.SampleCluster;
 import io.raftctl.offline.SampleLog;
 import io.raftctl.offline.SampleSnapshot;
+import io.raftctl.offline.StartRevision;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.SnapshotPoint;
@@ -88,8 +90,10 @@ class OfflineRestoreTest {
                     (KeyValueStore) new SnapshotReader(new ByteArrayInputStream(snapshot.bytes()))
                             .load(new KeyValueStore());
             assertThat(opened.restore(new KeyValueStore()).digest())
-                    .isEqualTo(saved.forNewCluster(json.get("startRevision").getAsLong()
-                                    - json.get("revision").getAsLong())
+                    .isEqualTo(saved.forNewCluster(
+                                    json.get("startRevision").getAsLong()
+                                            - json.get("revision").getAsLong(),
+                                    RestoreRule.ofNewCluster(0))
                             .digest());
         }
     }
@@ -151,18 +155,22 @@ class OfflineRestoreTest {
     void eachRestoreStartsAtTheClock() {
         for (String option : List.of("-q", "--bump-revision=1_000_000_000_000")) {
             data = dir.resolve(option);
-            long before = System.currentTimeMillis() * 1000;
+            long before = clock();
             assertThat(restore(option, "-y", "-o", "json")
                             .json()
                             .get("startRevision")
                             .getAsLong())
-                    .isBetween(before, System.currentTimeMillis() * 1000);
+                    .isBetween(before, clock());
         }
+    }
+
+    private static long clock() {
+        return StartRevision.of(0, 0, null, System.currentTimeMillis());
     }
 
     @Test
     void bumpMustBeInRangeAndNeedsADirectory() {
-        for (String bump : List.of("-1", "999999999", "1000000000000001")) {
+        for (String bump : List.of("-1", "999999999", "9007199254740992")) {
             Result refused = restore("--yes", "--bump-revision=" + bump);
             assertThat(refused.exit()).isEqualTo(2);
             assertThat(refused.err()).contains(bump + " is not between");

@@ -10,6 +10,7 @@ import io.raftctl.cli.FakeNode.Answer;
 import io.raftctl.cli.FakeNode.Behaviour;
 import io.raftctl.offline.SampleLog;
 import io.raftctl.offline.SampleSnapshot;
+import io.raftctl.offline.StartRevision;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Restore.StepCase;
@@ -78,7 +79,7 @@ class SnapshotRestoreCommandTest {
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.out()).isEqualTo("Restored 3 keys from " + file + "\n");
         assertThat(result.err()).isEmpty();
-        assertThat(store.asked).containsExactly("begin 3", "batch 0 of 3", "commit");
+        assertThat(store.asked).containsExactly("begin 3", "batch 0 of 3", "commit", "advance");
         assertThat(store.keys).isSorted().hasSize(3);
     }
 
@@ -100,6 +101,9 @@ class SnapshotRestoreCommandTest {
                         "checksum",
                         "keys",
                         "skippedKeys",
+                        "skipped",
+                        "keptKeys",
+                        "kept",
                         "stateBytes",
                         "keysBefore",
                         "revisionBefore",
@@ -166,7 +170,7 @@ class SnapshotRestoreCommandTest {
         Files.write(file, SampleSnapshot.of(log).bytes());
         Result result = restore("--yes");
         assertThat(result.exit()).as(result.err()).isZero();
-        assertThat(store.asked).hasSizeGreaterThan(10).endsWith("commit");
+        assertThat(store.asked).hasSizeGreaterThan(10).endsWith("commit", "advance");
         assertThat(store.keys).isSorted().doesNotHaveDuplicates();
         assertThat(store.values()).hasSizeGreaterThan(115 * 22_000);
         assertThat(result.err()).contains("Sending the keys: ", " of 2.4 MiB, about ", " s left");
@@ -184,7 +188,12 @@ class SnapshotRestoreCommandTest {
         assertThat(restore("--yes").exit()).isZero();
         assertThat(store.asked)
                 .containsExactly(
-                        "begin 3", "batch 0 of 1", "batch 1 of 1", "batch 2 of 1", "commit");
+                        "begin 3",
+                        "batch 0 of 1",
+                        "batch 1 of 1",
+                        "batch 2 of 1",
+                        "commit",
+                        "advance");
         assertThat(store.keys).isSorted().hasSize(3);
     }
 
@@ -296,21 +305,24 @@ class SnapshotRestoreCommandTest {
     @Test
     void revisionJumpsToTheClockForAnotherCluster() {
         cluster.named(ANOTHER);
-        long before = System.currentTimeMillis() * 1000;
+        long before = StartRevision.of(0, 0, null, System.currentTimeMillis());
         assertThat(restore("--yes", "--force").exit()).isZero();
         assertThat(restore("--yes", "--force", "--bump-revision=2000000000").exit())
                 .isZero();
-        assertThat(store.advances).hasSize(2).isSorted().allMatch(to -> to >= before);
+        // Each restore also steps past the revision of its commit, which is 42.
+        assertThat(store.advances)
+                .filteredOn(to -> to != 43)
+                .hasSize(2)
+                .isSorted()
+                .allMatch(to -> to >= before);
     }
 
     @Test
-    void clusterThatCannotJumpNeedsForce() {
+    void clusterThatCannotJumpIsNotRestored() {
         at(StepCase.ADVANCE, (node, request, body) -> Answer.failed(ErrorCode.REFUSED, "level"));
-        Result result = restore("--yes", "--bump-revision=2000000000");
+        Result result = restore("--yes", "--force", "--bump-revision=2000000000");
+
         assertThat(result.exit()).isEqualTo(6);
-        assertThat(result.err()).contains("lock tokens may repeat", "feature-level raise");
         assertThat(store.asked).endsWith("abort");
-        assertThat(restore("--yes", "--bump-revision=2000000000", "--force").exit())
-                .isZero();
     }
 }

@@ -61,7 +61,7 @@ class SnapshotTranscriptTest {
     void hideWhatVaries() {
         cluster.named(SampleLog.CLUSTER);
         transcript
-                .replacing("jumps to \\d{16}", "jumps to 1800000000000000")
+                .replacing("jumps to \\d{13,14}", "jumps to 3000000000000")
                 .replacing("about \\d+ s", "about 2 s")
                 .replacing("(Sending the keys.*\n)(2> Sending the keys.*\n)+", "$1")
                 .replacing("\\[y/N] (?=\\w)", "[y/N]\n2> ")

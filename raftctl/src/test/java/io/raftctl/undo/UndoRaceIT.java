@@ -3,8 +3,10 @@ package io.raftctl.undo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.backup.NewLeases;
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.Machine;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.e2e.OperatedCluster;
 import io.raftd.client.api.HeldLease;
@@ -43,10 +45,10 @@ class UndoRaceIT {
             client.delete(Keys.prefix("k"));
             IndexRange mistake = lastWrite();
             Txn.Op late = new Undo(globals, probe, mistake, List.of(), KeyRange.prefix(new byte[0]))
-                    .plan(true)
+                    .plan()
                     .reversed()
                     .get(0)
-                    .write();
+                    .write(new NewLeases(Machine.LOCAL, probe.client()));
             client.put("k1", "new");
             client.put("k2", "new");
             client.delete(Keys.prefix("k"));
@@ -59,7 +61,8 @@ class UndoRaceIT {
                             ByteString.EMPTY);
             assertThat(client.get("k1")).isPresent();
 
-            String said = cluster.succeed("undo", mistake.toString(), "--yes").out();
+            String said = cluster.succeed("undo", "--index", mistake.toString(), "--yes")
+                    .out();
 
             assertThat(said).contains("Undid the changes of 2 keys");
             assertThat(client.get("k3").orElseThrow().value()).hasToString("old");
@@ -94,7 +97,7 @@ class UndoRaceIT {
             client.delete(Keys.prefix("k"));
             Undo undo =
                     new Undo(globals, probe, lastWrite(), List.of(), KeyRange.prefix(new byte[0]));
-            UndoPlan plan = undo.plan(true);
+            UndoPlan plan = undo.plan();
 
             undo.run(done -> {
                 if (undo.writes() == 1) {

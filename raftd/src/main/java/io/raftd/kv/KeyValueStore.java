@@ -24,6 +24,7 @@ import io.raftd.kv.history.HistoryPolicy;
 import io.raftd.kv.history.HistorySpace;
 import io.raftd.kv.mvcc.KeySpace;
 import io.raftd.kv.mvcc.KeyTable;
+import io.raftd.kv.mvcc.LeaseRestart;
 import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.kv.tree.StateHash;
 import io.raftd.node.port.StateMachine;
@@ -168,14 +169,14 @@ public final class KeyValueStore implements StateMachine {
 
     /**
      * Turns this store into the initial state of a new cluster, and returns it. It then has no
-     * history of changes, and each of its leases restarts with its full time to live.
+     * history of changes.
      *
      * <p>The old cluster may have accepted more writes after it reached this state. Its clients may
      * still use the revisions of those writes as fencing tokens or watch positions. The revision
      * therefore jumps ahead, so that the new cluster does not reuse those revisions.
      */
-    public KeyValueStore forNewCluster(long skippedRevisions) {
-        keys.restart(skippedRevisions);
+    public KeyValueStore forNewCluster(long skippedRevisions, LeaseRestart leases) {
+        keys.restart(skippedRevisions, leases);
         restores.expire(Long.MAX_VALUE);
         return this;
     }
@@ -374,7 +375,7 @@ public final class KeyValueStore implements StateMachine {
     public QueryResult query(io.raftd.kv.command.Query query) {
         return lastTotals != null && query instanceof io.raftd.kv.command.Query.Totals
                 ? lastTotals
-                : new Queries(keys.visible(), policy).answer(query);
+                : new Queries(keys.visible(), policy, restores).answer(query);
     }
 
     public StoreReader reader() {

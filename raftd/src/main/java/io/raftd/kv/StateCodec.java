@@ -232,7 +232,7 @@ public final class StateCodec {
         out.write(value);
     }
 
-    private static void write(byte[] key, Cell cell, boolean withLease, DataOutputStream out)
+    static void write(byte[] key, Cell cell, boolean withLease, DataOutputStream out)
             throws IOException {
         out.writeShort(key.length);
         out.write(key);

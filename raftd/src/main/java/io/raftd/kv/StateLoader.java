@@ -13,6 +13,7 @@ import io.raftd.kv.history.HistorySpace;
 import io.raftd.kv.history.Ledger;
 import io.raftd.kv.mvcc.KeySpace;
 import io.raftd.kv.mvcc.KeyTable;
+import io.raftd.kv.mvcc.LeaseRestart;
 import io.raftd.kv.mvcc.LeaseTable;
 import io.raftd.kv.mvcc.LeaseTable.Granted;
 import io.raftd.kv.tree.Cell;
@@ -56,6 +57,11 @@ final class StateLoader implements StateReader.Sink {
     private long bytes;
     private long keys;
 
+    /** For a new cluster: tells which leases end, and so which keys to leave out. */
+    private @Nullable LeaseRestart restart;
+
+    private long droppedKeys;
+
     private record Trimmed(long oldest, long firstChanged) {}
 
     StateLoader(HistorySpace space, StoreHeap heap, Depth depth) {
@@ -74,6 +80,20 @@ final class StateLoader implements StateReader.Sink {
         StateLoader loader = new StateLoader(space, heap, keep ? Depth.ALL : Depth.NOTHING);
         loader.tentative = true;
         return loader;
+    }
+
+    /** Leaves out the keys of the leases that a new cluster does not get. */
+    void dropKeysEndedBy(LeaseRestart rule) {
+        restart = rule;
+    }
+
+    private boolean drops(Cell cell) {
+        Granted lease = restart == null || cell.lease() == 0 ? null : leases.get(cell.lease());
+        return restart != null && lease != null && leases.ttlAfter(restart, lease) <= 0;
+    }
+
+    long droppedKeys() {
+        return droppedKeys;
     }
 
     boolean hasAll() {
@@ -163,6 +183,10 @@ final class StateLoader implements StateReader.Sink {
 
     @Override
     public void item(byte[] key, Cell cell) throws IOException {
+        if (drops(cell)) {
+            droppedKeys++;
+            return;
+        }
         keys++;
         if (count(RestoreTotals.bytes(key, cell.value().length(), cell.lease())) != Depth.NOTHING) {
             checkLease(cell, leases);

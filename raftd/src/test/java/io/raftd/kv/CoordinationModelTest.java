@@ -29,6 +29,7 @@ import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionResult;
+import io.raftd.kv.mvcc.LeaseRestart;
 import io.raftd.kv.mvcc.LeaseTable;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Entry;
@@ -181,25 +182,29 @@ class CoordinationModelTest {
             applyInSession(new RestoreStep.Batch(id, 0, backup));
         }
         takeSnapshot(true);
-        assertThat(streamedNewCluster())
+        LeaseRestart someEnd = (implicit, ttlMs, remainingMs) ->
+                implicit ? remainingMs - ttlMs / 2 - backup.size() % 2 * ttlMs : ttlMs;
+        assertThat(streamedNewCluster(someEnd))
                 .isEqualTo(snapshot(TestLog.load(store.view())
-                        .forNewCluster(KeyValueStore.SKIPPED_REVISIONS)
+                        .forNewCluster(KeyValueStore.SKIPPED_REVISIONS, someEnd)
                         .view()));
         applyInSession(new RestoreStep.Commit(id));
         model.restore(backup);
     }
 
-    private byte[] streamedNewCluster() throws IOException {
+    private byte[] streamedNewCluster(LeaseRestart leases) throws IOException {
         byte[] backup = snapshot(store.view());
         NewClusterState state = new NewClusterState();
-        StateSummary summary = state.open(new ByteArrayInputStream(backup)).end();
+        StateSummary summary =
+                state.open(new ByteArrayInputStream(backup), leases).end();
         return snapshot(out -> state.write(
                 summary, new ByteArrayInputStream(backup), KeyValueStore.SKIPPED_REVISIONS, out));
     }
 
     private void startNewCluster() throws IOException {
-        store = (KeyValueStore) store.read(new ByteArrayInputStream(streamedNewCluster()));
-        replica = replica.forNewCluster(KeyValueStore.SKIPPED_REVISIONS);
+        LeaseRestart renewed = (_, ttlMs, _) -> ttlMs;
+        store = (KeyValueStore) store.read(new ByteArrayInputStream(streamedNewCluster(renewed)));
+        replica = replica.forNewCluster(KeyValueStore.SKIPPED_REVISIONS, renewed);
         model.startNewCluster();
     }
 

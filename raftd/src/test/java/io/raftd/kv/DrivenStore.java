@@ -68,7 +68,7 @@ public final class DrivenStore {
 
     /** Continues as the first state of a new cluster. */
     public void rebuild() {
-        store = store.forNewCluster(KeyValueStore.SKIPPED_REVISIONS);
+        store = store.forNewCluster(KeyValueStore.SKIPPED_REVISIONS, (_, ttlMs, _) -> ttlMs);
     }
 
     /** Runs the writes on another replica, and then installs that replica's snapshot. */

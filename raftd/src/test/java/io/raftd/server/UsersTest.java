@@ -359,7 +359,7 @@ class UsersTest {
         assertThat(loaded.digest()).isEqualTo(server.store.digest());
         assertThat(loaded.reader().accounts().encoded()).isEqualTo(accounts().encoded());
 
-        server.store.forNewCluster(KeyValueStore.SKIPPED_REVISIONS);
+        server.store.forNewCluster(KeyValueStore.SKIPPED_REVISIONS, (_, ttlMs, _) -> ttlMs);
         assertThat(holds(token)).isFalse();
         turn();
         assertThat(holds(token)).isFalse();

@@ -6,7 +6,7 @@ import io.raftd.kv.history.HistoryPolicy;
 import io.raftd.kv.mvcc.KeySpace;
 
 /** Answers the queries that are small enough for one turn. Larger reads use {@link StoreReader}. */
-public record Queries(KeySpace keys, HistoryPolicy policy) {
+public record Queries(KeySpace keys, HistoryPolicy policy, Restores restores) {
 
     public QueryResult answer(Query query) {
         return switch (query) {
@@ -17,6 +17,7 @@ public record Queries(KeySpace keys, HistoryPolicy policy) {
     }
 
     private QueryResult totals() {
+        Restores.Restored restored = restores.last();
         return new QueryResult.Totals(
                 keys.revision(),
                 keys.table().size(),
@@ -29,6 +30,7 @@ public record Queries(KeySpace keys, HistoryPolicy policy) {
                 keys.table().lockWaiters(),
                 keys.retention().oldestMs(keys.nowMs()),
                 policy.shortUntilMs(keys.history()),
-                keys.retention().compacted());
+                keys.retention().compacted(),
+                restored == null ? null : restored.id());
     }
 }

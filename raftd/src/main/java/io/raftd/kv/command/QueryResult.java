@@ -2,6 +2,7 @@ package io.raftd.kv.command;
 
 import io.raftd.node.port.StateMachine;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,7 @@ public sealed interface QueryResult extends StateMachine.Answer {
      * @param historySinceMs a cluster time that the history reaches back to
      * @param historyShortUntilMs until which cluster time lack of space keeps the history too short
      * @param compacted the revision of the last compaction by a client since the store was loaded
+     * @param lastRestore the id of the last restore or import, or null
      */
     record Totals(
             long revision,
@@ -56,6 +58,7 @@ public sealed interface QueryResult extends StateMachine.Answer {
             long lockWaiters,
             long historySinceMs,
             long historyShortUntilMs,
-            long compacted)
+            long compacted,
+            @Nullable UUID lastRestore)
             implements QueryResult {}
 }

@@ -174,6 +174,10 @@ public final class KeyCursor {
         return keys.base() + requireNonNull(cell).modRevision();
     }
 
+    public long lease() {
+        return requireNonNull(cell).lease();
+    }
+
     public long version() {
         return requireNonNull(cell).version();
     }

@@ -282,10 +282,20 @@ public final class KeySpace {
     }
 
     /**
-     * Skips revisions, empties the history, renews all leases and forgets the key that signs
+     * Skips revisions, empties the history, restarts the leases and forgets the key that signs
      * tokens, for use in a new cluster.
      */
-    public void restart(long skipped) {
+    public void restart(long skipped, LeaseRestart restart) {
+        leases.byId().fork().forEach((_, lease) -> {
+            long ttlMs = leases.ttlAfter(restart, lease);
+            leases.remove(lease.id());
+            if (ttlMs > 0) {
+                leases.start(lease.id(), ttlMs, lease.implicit(), lease.owner());
+            } else {
+                dropKeys(lease.id());
+            }
+            return true;
+        });
         revision += skipped;
         if (keepsHistory()) {
             history.start(
@@ -293,8 +303,15 @@ public final class KeySpace {
                     revision,
                     revision);
         }
-        leases.renewAll();
         setAccounts(accounts.withoutKey());
+    }
+
+    /** Removes the keys of a lease without a trace in the history. */
+    private void dropKeys(long lease) {
+        for (byte[] key; (key = leases.keyAfter(lease, new byte[0])) != null; ) {
+            table.update(key, _ -> null);
+            leases.move(key, lease, 0);
+        }
     }
 
     /** Replaces all keys in one revision, and empties the history. */

@@ -230,11 +230,9 @@ public final class LeaseTable {
         start(lease.id, lease.ttlMs, lease.implicit, lease.owner);
     }
 
-    void renewAll() {
-        byId.fork().forEach((_, lease) -> {
-            renew(lease);
-            return true;
-        });
+    /** Returns the time to live that a lease gets in a new cluster. */
+    public long ttlAfter(LeaseRestart restart, Granted lease) {
+        return restart.ttlMs(lease.implicit, lease.ttlMs, lease.deadlineMs - clockMs);
     }
 
     public void add(Granted lease) {

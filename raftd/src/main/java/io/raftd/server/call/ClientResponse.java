@@ -276,6 +276,7 @@ public record ClientResponse(Response.Builder header, ByteString encoded, byte[]
                 .setCreateRevision(item.createRevision())
                 .setModRevision(item.modRevision())
                 .setVersion(item.version())
+                .setExpiring(item.lease() != 0)
                 .setRevision(got.revision());
         return new ClientResponse(header, item.value());
     }

@@ -1,7 +1,7 @@
 package io.raftd.server.store;
 
 import com.google.protobuf.ByteString;
-import io.raftd.capacity.MemoryPlan;
+import io.raftd.capacity.RestoreMemory;
 import io.raftd.kv.StateCodec;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandResult;
@@ -103,25 +103,16 @@ public final class RestoreRequests {
      */
     public static @Nullable Advice excess(io.raftd.protocol.wire.Restore wire, StateSize now) {
         var begin = wire.hasBeginImport() ? wire.getBeginImport() : wire.getBegin();
-        long bytes = begin.getBytes();
-        long space = Math.max(0, Math.min(now.maxBytes(), 2 * now.twiceBytes() - now.bytes()));
-        long stored = StateCodec.itemBytes(begin.getItems(), bytes);
-        if (bytes <= space && stored > now.restoreBytes()) {
-            return Advice.of(
-                    "the restore has " + Phrases.size(stored)
-                            + ", but the disks have space for only "
-                            + Phrases.size(now.restoreBytes()),
-                    "give the nodes more disk space, or delete keys first");
+        Advice memory = RestoreMemory.excess(
+                begin.getBytes(), now.bytes(), now.maxBytes(), now.twiceBytes());
+        long stored = StateCodec.itemBytes(begin.getItems(), begin.getBytes());
+        if (memory != null || stored <= now.restoreBytes()) {
+            return memory;
         }
-        if (bytes <= space) {
-            return null;
-        }
-        long heapMiB = (MemoryPlan.heapFor(Math.max(bytes, (bytes + now.bytes()) / 2)) >> 20) + 1;
         return Advice.of(
-                "the restore needs " + Phrases.size(bytes) + " of memory, but only "
-                        + Phrases.size(space) + " is free",
-                "restart all nodes with RAFTD_JAVA_OPTS=-Xmx" + heapMiB + "m",
-                "raise --max-state too, if it is set");
+                "the restore has " + Phrases.size(stored) + ", but the disks have space for only "
+                        + Phrases.size(now.restoreBytes()),
+                "give the nodes more disk space, or delete keys first");
     }
 
     /**

@@ -70,7 +70,8 @@ public final class ScanPage extends PageAnswer {
                         .setValue(hasValues() ? unsafeWrap(found.item().value()) : ByteString.EMPTY)
                         .setCreateRevision(found.createRevision())
                         .setModRevision(found.modRevision())
-                        .setVersion(found.version());
+                        .setVersion(found.version())
+                        .setExpiring(found.lease() != 0);
                 found = null;
             } else {
                 break;

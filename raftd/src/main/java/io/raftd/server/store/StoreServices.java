@@ -1,5 +1,7 @@
 package io.raftd.server.store;
 
+import com.google.protobuf.ByteString;
+
 import io.raftd.capacity.MemoryPlan;
 import io.raftd.capacity.work.MemorySemaphore;
 import io.raftd.capacity.work.Scheduler;
@@ -8,6 +10,7 @@ import io.raftd.kv.mvcc.LocalStore;
 import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Inbox;
+import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.CoordinationStatus;
 import io.raftd.read.Readers;
 import io.raftd.server.access.Authorizer;
@@ -146,6 +149,10 @@ public final class StoreServices {
                 .setAuthentication(authorizer.accounts().isEnabled())
                 .setWatches(watches.size())
                 .setCancelledWatches(watches.cancelled())
+                .setLastRestore(
+                        totals.lastRestore() == null
+                                ? ByteString.EMPTY
+                                : Uuids.bytes(totals.lastRestore()))
                 .build();
     }
 }

@@ -1,20 +1,23 @@
-package io.raftctl.undo;
+package io.raftctl.backup;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.Store;
+import io.raftctl.offline.StartRevision;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.keys.KeyRange;
+import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.ChangePage;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Txn;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the cluster's history of changes. */
-final class History {
+public final class ChangeHistory {
     private static final KeyRange ALL = KeyRange.prefix(new byte[0]);
 
     /**
@@ -24,23 +27,15 @@ final class History {
 
     private final Store store;
 
-    History(ClusterClient client) {
+    public ChangeHistory(ClusterClient client) {
         store = Store.of(client).interruptible();
-    }
-
-    /** Makes sure that the cluster keeps a history. */
-    void enable() {
-        Request.Builder request = Request.newBuilder();
-        request.getHistoryBuilder().getEnableBuilder();
-        store.call(request);
     }
 
     /**
      * Returns the revision at which to start reading the changes of this entry and all later ones.
      * Returns null if the history does not reach back so far, or records no log indexes.
      */
-    @Nullable
-    Long revisionOf(long index) {
+    public @Nullable Long revisionOf(long index) {
         ChangePage oldest = page(ALL, 0, 0, 1, false);
         if (oldest == null || !begins(oldest, index)) {
             return null;
@@ -63,13 +58,31 @@ final class History {
     }
 
     /** Returns the index of the entry that made a revision, or 0 if the history does not say. */
-    long indexOf(long revision) {
+    public long indexOf(long revision) {
         ChangePage page = page(ALL, revision, 0, 1, false);
         return page == null
                         || page.getChangesCount() == 0
                         || page.getChanges(0).getItem().getModRevision() != revision
                 ? 0
                 : page.getChanges(0).getLogIndex();
+    }
+
+    /**
+     * Returns whether two numbers, taken as revisions, may name other log entries than they do as
+     * indexes. A cluster whose revision has jumped has never had the low ones.
+     */
+    public boolean mayBeOtherWrites(long from, long to) {
+        long newest = store.read(Txn.Range.newBuilder()
+                        .setKeys(Txns.span(ALL))
+                        .setLimit(1)
+                        .setDetail(Txn.Range.Detail.KEYS))
+                .getRevision();
+        if (to > newest) {
+            return false;
+        }
+        long index = indexOf(to);
+        boolean skipped = index == 0 && to < StartRevision.MARGIN && newest >= StartRevision.MARGIN;
+        return !skipped && (index != to || indexOf(from) != from);
     }
 
     /** Returns whether a page begins with a change by an entry up to this index. */
@@ -84,8 +97,8 @@ final class History {
      * @param previous whether each change needs the key's previous state
      * @return the revision to continue with, or null if the history has dropped some of them
      */
-    @Nullable
-    Long read(KeyRange keys, long from, BooleanSupplier previous, Consumer<ChangePage> to) {
+    public @Nullable Long read(
+            KeyRange keys, long from, BooleanSupplier previous, Consumer<ChangePage> to) {
         long next = from;
         long end = Long.MAX_VALUE;
         for (int skip = 0; next <= end; ) {

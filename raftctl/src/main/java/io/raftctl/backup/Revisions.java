@@ -1,6 +1,5 @@
-package io.raftctl.undo;
+package io.raftctl.backup;
 
-import io.raftctl.backup.PastState;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterLog;
@@ -13,30 +12,24 @@ import io.raftd.text.Step;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the log entries that made revisions: in the history, or else by replaying the log. */
-final class Revisions {
+public final class Revisions {
     private final Globals globals;
     private final ClusterProbe probe;
-    private final boolean hasHistory;
+
     private @Nullable Replay replay;
 
-    private Revisions(Globals globals, ClusterProbe probe, boolean hasHistory) {
+    public Revisions(Globals globals, ClusterProbe probe) {
         this.globals = globals;
         this.probe = probe;
-        this.hasHistory = hasHistory;
     }
 
-    static IndexRange entries(
-            Globals globals, ClusterProbe probe, boolean hasHistory, IndexRange revisions) {
-        Revisions search = new Revisions(globals, probe, hasHistory);
-        return new IndexRange(search.indexOf(revisions.from()), search.indexOf(revisions.to()));
-    }
-
-    private long indexOf(long revision) {
-        long index = hasHistory ? new History(probe.client()).indexOf(revision) : 0;
+    /** Returns the index of the entry that made a revision. Ask for revisions in their order. */
+    public long indexOf(long revision) {
+        long index = new ChangeHistory(probe.client()).indexOf(revision);
         if (index > 0) {
             return index;
         }
-        ClusterLog log = Changes.log(globals, probe);
+        ClusterLog log = ClusterLog.current(globals, probe);
         Replay state = replay == null ? before(log, revision) : replay;
         replay = state;
         long first = state.index();
@@ -47,7 +40,7 @@ final class Revisions {
                             state.index() - first,
                             log.lastIndex() - first,
                             "Searching revision " + revision);
-            state.applyUntil(revision, log.records(state.index() + 1, Mistake.PAGE_BYTES));
+            state.applyUntil(revision, log.records(state.index() + 1));
         }
         // An entry that expires keys can make several revisions.
         if (state.revision() < revision) {

@@ -1,0 +1,115 @@
+package io.raftctl.undo;
+
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
+import io.raftctl.backup.PastLeases;
+import io.raftctl.cli.CodedException;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.KeyTally;
+import io.raftctl.cluster.Store;
+import io.raftctl.offline.MemoryException;
+import io.raftd.protocol.wire.LeaseList;
+import io.raftd.protocol.wire.LeaseOp;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out how much time the old keys have left whose leases are gone. If the mistake has ended a
+ * lease, by revoking it or by taking its only key, the keys keep their deadline. A lease that has
+ * ended later would have taken its keys along anyway.
+ */
+final class EndedLeases {
+    private final Globals globals;
+    private final ClusterProbe probe;
+    private final long lastIndex;
+    private @Nullable CodedException failure;
+
+    /** {@code lastIndex} is that of the mistake's last entry. */
+    EndedLeases(Globals globals, ClusterProbe probe, long lastIndex) {
+        this.globals = globals;
+        this.probe = probe;
+        this.lastIndex = lastIndex;
+    }
+
+    /** Tells the reversals whose leases have ended. Returns whether there were any. */
+    boolean resolve(Collection<Reversal> reversals) {
+        List<Reversal> waiting =
+                reversals.stream().filter(Reversal::countsOnOldLease).toList();
+        Set<Long> ended = ended(waiting);
+        List<Reversal> orphans = waiting.stream()
+                .filter(each -> ended.contains(each.lease()))
+                .sorted(Comparator.comparingLong(Reversal::index))
+                .toList();
+        if (orphans.isEmpty()) {
+            return false;
+        }
+        try {
+            Map<Long, Long> deadlines = deadlines(orphans);
+            Map<Long, Long> keys =
+                    orphans.stream().collect(groupingBy(Reversal::lease, counting()));
+            long nowMs = globals.machine().currentTimeMillis();
+            for (Reversal each : orphans) {
+                each.leaseEnded(
+                        deadlines.getOrDefault(each.lease(), 0L),
+                        keys.getOrDefault(each.lease(), 0L) > 1);
+                each.age(nowMs);
+            }
+        } catch (CodedException e) {
+            Failure.checkInterrupted();
+            failure = e;
+            orphans.forEach(Reversal::deadlineIsUnknown);
+        }
+        return true;
+    }
+
+    private Set<Long> ended(List<Reversal> reversals) {
+        Set<Long> ended = new HashSet<>();
+        reversals.forEach(each -> ended.add(each.lease()));
+        LeaseOp.Read.Builder read = LeaseOp.Read.newBuilder();
+        for (boolean more = true; more && !ended.isEmpty(); ) {
+            LeaseList page = Store.of(probe.client()).interruptible().leases(read);
+            for (LeaseList.Entry lease : page.getLeasesList()) {
+                ended.remove(lease.getId());
+                read.setAfterId(lease.getId());
+            }
+            more = page.getMore();
+        }
+        return ended;
+    }
+
+    /** Returns the deadlines of the leases that the mistake has ended. */
+    private Map<Long, Long> deadlines(List<Reversal> inLogOrder) {
+        Map<Long, Long> deadlines = new HashMap<>();
+        try {
+            PastLeases past =
+                    new PastLeases(globals, probe, inLogOrder.getFirst().index() - 1);
+            for (Reversal each : inLogOrder) {
+                past.advance(each.index() - 1);
+                deadlines.compute(each.lease(), (lease, _) -> past.deadlineMs(lease));
+            }
+            past.advance(lastIndex);
+            deadlines.keySet().removeIf(lease -> past.deadlineMs(lease) != null);
+            return deadlines;
+        } catch (OutOfMemoryError e) {
+            throw MemoryException.heapIsFull();
+        }
+    }
+
+    /** Fails if some keys are left out, because their deadlines are unknown. */
+    void checkKnown(UndoPlan plan) {
+        KeyTally keys = new KeyTally(3);
+        plan.leftOut(Reversal.Obstacle.DEADLINE_UNKNOWN).forEach(each -> keys.add(each.key()));
+        if (failure != null && keys.count() > 0) {
+            throw PastLeases.unknown(keys, failure);
+        }
+    }
+}
