@@ -6,9 +6,9 @@ import static java.util.Objects.requireNonNull;
 import com.google.protobuf.ByteString;
 import io.raftctl.cluster.KeyCursor;
 import io.raftctl.cluster.Store;
-import io.raftctl.sim.RestoreModel.Key;
 import io.raftctl.sim.RestoreModel.Lease;
 import io.raftctl.sim.RestoreModel.State;
+import io.raftctl.sim.RestoreModel.StoredKey;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.ClusterMemory;
@@ -84,7 +84,7 @@ final class KeyClients implements AutoCloseable {
             leases.put(lease.getId(), new Lease(lease.getTtlMs(), deadlineMs));
             deadlines.add(deadlineMs);
         }
-        SortedMap<String, Key> keys = new TreeMap<>();
+        SortedMap<String, StoredKey> keys = new TreeMap<>();
         KeyCursor<KeyValue> cursor = KeyCursor.over(
                 KeyRange.prefix(new byte[0]),
                 span -> store.read(Txn.Range.newBuilder().setKeys(span)).getResults(0));
@@ -94,7 +94,8 @@ final class KeyClients implements AutoCloseable {
             long lease = item.getLease();
             long deadlineMs = lease == 0 ? 0 : requireNonNull(leases.get(lease)).deadlineMs();
             keys.put(
-                    name, new Key(name, item.getValue(), item.getModRevision(), lease, deadlineMs));
+                    name,
+                    new StoredKey(name, item.getValue(), item.getModRevision(), lease, deadlineMs));
         }
         state = new State(list.getRevision(), keys, leases);
         return state;
@@ -195,19 +196,19 @@ final class KeyClients implements AutoCloseable {
      * Has a client take a key after a delay in ns, if the key is absent then. That is how
      * python-etcd3 takes a lock. Returns a list that gets the key if the client has won it.
      */
-    List<Key> contend(String name, long delay) {
+    List<StoredKey> contend(String name, long delay) {
         long lease;
         do {
             lease = grant();
         } while (requireNonNull(read().leases().get(lease)).ttlMs() < 3_600_000);
         Txn.Put.Builder put = put(name).setValue(ByteString.copyFromUtf8("holder"));
         long deadlineMs = requireNonNull(state.leases().get(lease)).deadlineMs();
-        Key held = new Key(name, put.getValue(), 0, lease, deadlineMs);
+        StoredKey held = new StoredKey(name, put.getValue(), 0, lease, deadlineMs);
         Request.Builder request = Request.newBuilder().setTimeoutMs(10_000);
         request.getTxnBuilder()
                 .addCompares(Txn.Compare.newBuilder().setKeys(span(name)))
                 .addThen(op(put.setLease(lease)));
-        List<Key> won = new ArrayList<>();
+        List<StoredKey> won = new ArrayList<>();
         world.events()
                 .after(
                         delay,

@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.within;
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Cli;
 import io.raftctl.etcd.SampleDatabase;
-import io.raftctl.sim.RestoreModel.Key;
 import io.raftctl.sim.RestoreModel.Lease;
 import io.raftctl.sim.RestoreModel.State;
+import io.raftctl.sim.RestoreModel.StoredKey;
 import io.raftd.keys.KeyRange;
 import io.raftd.keys.LockKeys;
 import io.raftd.kv.KeyValueStore;
@@ -72,7 +72,7 @@ final class RestoreRun implements AutoCloseable {
     /** The keys that the steps after {@link #goOn} have written. */
     private final Set<String> writtenSince = new HashSet<>();
 
-    private List<Key> contended = List.of();
+    private List<StoredKey> contended = List.of();
     private boolean killed;
 
     RestoreRun(long seed, Path directory) {
@@ -138,7 +138,7 @@ final class RestoreRun implements AutoCloseable {
     }
 
     private static List<String> changed(State before, State after) {
-        Function<@Nullable Key, Long> written = key -> key == null ? 0 : key.modRevision();
+        Function<@Nullable StoredKey, Long> written = key -> key == null ? 0 : key.modRevision();
         return names(before, after).stream()
                 .filter(name -> !written.apply(before.keys().get(name))
                         .equals(written.apply(after.keys().get(name))))
@@ -164,7 +164,7 @@ final class RestoreRun implements AutoCloseable {
                 .with("RAFTCTL_ENDPOINTS", String.join(",", raftctl.endpoints()));
     }
 
-    private @Nullable Key usable(State old, String name) {
+    private @Nullable StoredKey usable(State old, String name) {
         return RestoreModel.usable(old.keys().get(name), raftctl.currentTimeMillis());
     }
 
@@ -198,10 +198,10 @@ final class RestoreRun implements AutoCloseable {
             clients.compact();
         }
         State now = clients.state();
-        Map<String, @Nullable Key> wanted = new HashMap<>();
+        Map<String, @Nullable StoredKey> wanted = new HashMap<>();
         for (String name : changed(old, mistake)) {
-            Key before = old.keys().get(name);
-            Key after = mistake.keys().get(name);
+            StoredKey before = old.keys().get(name);
+            StoredKey after = mistake.keys().get(name);
             if (RestoreModel.looksSame(before, after)
                     && requireNonNull(before).lease() == requireNonNull(after).lease()) {
                 continue;
@@ -213,18 +213,18 @@ final class RestoreRun implements AutoCloseable {
             }
             wanted.put(name, RestoreModel.usable(before, raftctl.currentTimeMillis()));
         }
-        BiFunction<String, @Nullable Key, @Nullable Key> expected =
+        BiFunction<String, @Nullable StoredKey, @Nullable StoredKey> expected =
                 (name, key) -> wanted.containsKey(name) && !writtenSince.contains(name)
                         ? RestoreModel.undone(wanted.get(name), key)
                         : key;
         boolean refused =
                 wanted.keySet().stream().filter(writtenSince::contains).anyMatch(name -> {
-                            Key key = now.keys().get(name);
+                            StoredKey key = now.keys().get(name);
                             return !RestoreModel.looksSame(
                                     key == null ? wanted.get(name) : old.keys().get(name), key);
                         })
                         && wanted.keySet().stream().allMatch(name -> {
-                            Key key = now.keys().get(name);
+                            StoredKey key = now.keys().get(name);
                             return Objects.equals(expected.apply(name, key), key);
                         });
 
@@ -247,7 +247,7 @@ final class RestoreRun implements AutoCloseable {
         };
         clients.mark();
         State now = goOn();
-        SortedMap<String, Key> source = new TreeMap<>(old.keys());
+        SortedMap<String, StoredKey> source = new TreeMap<>(old.keys());
         if (way == 2) {
             lines = cli().run("kv", "export", "--at", "" + old.revision());
             source.replaceAll((name, key) -> now.leases().containsKey(key.lease())
@@ -259,7 +259,7 @@ final class RestoreRun implements AutoCloseable {
 
         Workstation.Result result = run(List.of("kv", "import", file.toString()));
 
-        if (way == 3 && old.keys().values().stream().anyMatch(Key::expires)) {
+        if (way == 3 && old.keys().values().stream().anyMatch(StoredKey::expires)) {
             assertThat(result.exit()).as("a scan has no deadlines: %s", result).isEqualTo(2);
             compare(old, now, (name, key) -> key);
         } else {
@@ -274,8 +274,8 @@ final class RestoreRun implements AutoCloseable {
         State old = clients.state();
         State now = goOn();
         SampleDatabase etcd = new SampleDatabase(random.nextInt(100));
-        SortedMap<String, Key> keys = new TreeMap<>();
-        for (Key key : old.keys().values()) {
+        SortedMap<String, StoredKey> keys = new TreeMap<>();
+        for (StoredKey key : old.keys().values()) {
             if (key.name().startsWith(LockKeys.PREFIX)) {
                 continue;
             }
@@ -288,7 +288,7 @@ final class RestoreRun implements AutoCloseable {
             }
             etcd.put(key.name(), key.value().toStringUtf8(), lease);
             long deadlineMs = key.expires() ? raftctl.currentTimeMillis() + ttlMs : 0;
-            keys.put(key.name(), new Key(key.name(), key.value(), 0, lease, deadlineMs));
+            keys.put(key.name(), new StoredKey(key.name(), key.value(), 0, lease, deadlineMs));
         }
         Path file = Files.write(directory.resolve("etcd.db"), etcd.backup());
         List<String> words = List.of("import", "etcd", "--file", file.toString());
@@ -313,9 +313,9 @@ final class RestoreRun implements AutoCloseable {
                 ("snapshot restore " + file + " --data-dir " + data + " --id n1 --listen h:1")
                         .split(" "))));
 
-        SortedMap<String, Key> found = keysIn(data);
+        SortedMap<String, StoredKey> found = keysIn(data);
         for (String name : names(old, new State(0, found, Map.of()))) {
-            Key key = old.keys().get(name);
+            StoredKey key = old.keys().get(name);
             long nowMs = raftctl.currentTimeMillis();
             assertSame(
                     key != null && clients.isGranted(key.lease())
@@ -327,14 +327,14 @@ final class RestoreRun implements AutoCloseable {
         }
     }
 
-    private SortedMap<String, Key> keysIn(Path data) throws IOException {
+    private SortedMap<String, StoredKey> keysIn(Path data) throws IOException {
         KeyValueStore store;
         try (Stream<Path> files = Files.list(data.resolve("snapshots"));
                 InputStream in = Files.newInputStream(files.findAny().orElseThrow())) {
             store = (KeyValueStore) new SnapshotReader(in).load(new KeyValueStore());
         }
         StoreReader reader = store.reader();
-        SortedMap<String, Key> keys = new TreeMap<>();
+        SortedMap<String, StoredKey> keys = new TreeMap<>();
         try (KeyView view = reader.keys(0)) {
             for (KeyCursor at = view.cursor(KeyRange.prefix(new byte[0])); at.advance(); ) {
                 Item item = at.item();
@@ -345,7 +345,7 @@ final class RestoreRun implements AutoCloseable {
                                 + requireNonNull(reader.leases().get(item.lease(), 0))
                                         .remainingMs();
                 ByteString value = ByteString.copyFrom(item.value());
-                keys.put(name, new Key(name, value, 0, item.lease(), deadlineMs));
+                keys.put(name, new StoredKey(name, value, 0, item.lease(), deadlineMs));
             }
         }
         return keys;
@@ -381,16 +381,18 @@ final class RestoreRun implements AutoCloseable {
      * @param expected gives the key after the command, for a name and the key before the command
      */
     private void compare(
-            State old, State now, BiFunction<String, @Nullable Key, @Nullable Key> expected) {
+            State old,
+            State now,
+            BiFunction<String, @Nullable StoredKey, @Nullable StoredKey> expected) {
         State after = clients.read();
         Map<Long, Set<Long>> newLeases = new HashMap<>();
         Map<Long, Long> oldLeases = new HashMap<>();
         for (String name : names(old, now, after)) {
-            Key found = after.keys().get(name);
-            Key wanted = expected.apply(name, now.keys().get(name));
+            StoredKey found = after.keys().get(name);
+            StoredKey wanted = expected.apply(name, now.keys().get(name));
             if (!contended.isEmpty() && contended.getFirst().name().equals(name)) {
                 // The client may have come before the command's write, or after it.
-                Key holder = contended.getFirst();
+                StoredKey holder = contended.getFirst();
                 boolean kept = found != null && found.lease() == holder.lease();
                 writtenSince.add(name);
                 assertSame(kept ? holder : expected.apply(name, holder), found);
@@ -418,7 +420,7 @@ final class RestoreRun implements AutoCloseable {
                 .allMatch(leases -> leases.size() <= (killed ? 2 : 1));
     }
 
-    private static void assertSame(@Nullable Key wanted, @Nullable Key found) {
+    private static void assertSame(@Nullable StoredKey wanted, @Nullable StoredKey found) {
         assertThat(RestoreModel.looksSame(wanted, found))
                 .as("expected %s, but found %s", wanted, found)
                 .isTrue();
