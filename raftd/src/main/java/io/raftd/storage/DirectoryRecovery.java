@@ -186,10 +186,18 @@ final class DirectoryRecovery {
         if (snapshot != null) {
             throw Defect.damage(Identity.FILE, 0, NO_CLUSTER).failure();
         }
+        boolean hasHardState = disk.list(ROOT).contains(HardStateFile.NAME);
+        if (hasHardState && HardStateFile.hasTerm(disk)) {
+            throw Defect.damage(
+                            Identity.FILE,
+                            0,
+                            "names no cluster, although this node has taken part in one")
+                    .failure();
+        }
         hint.forget();
         List<String> left = new ArrayList<>();
         disk.list(DirectoryLayout.LOG).forEach(name -> left.add(DirectoryLayout.LOG + "/" + name));
-        if (disk.list(ROOT).contains(HardStateFile.NAME)) {
+        if (hasHardState) {
             left.add(HardStateFile.NAME);
         }
         if (!left.isEmpty()) {

@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +100,18 @@ public final class HardStateFile {
     static @Nullable HardState decode(Identity identity, byte[] bytes) {
         @Nullable Copy best = newer(decode(identity, bytes, 0), decode(identity, bytes, 1));
         return best == null ? null : best.state;
+    }
+
+    /**
+     * Returns whether both copies have a term, which a bootstrap never writes. The checksums are
+     * not tested, because they need the cluster's id.
+     */
+    static boolean hasTerm(FailStopFiles disk) {
+        ByteBuffer bytes = ByteBuffer.wrap(disk.readAll(NAME, 2 * COPY));
+        return bytes.limit() == 2 * COPY
+                && IntStream.of(0, COPY)
+                        .allMatch(
+                                at -> bytes.getInt(at + 4) == MAGIC && bytes.getLong(at + 16) > 0);
     }
 
     private static @Nullable Copy newer(@Nullable Copy first, @Nullable Copy second) {

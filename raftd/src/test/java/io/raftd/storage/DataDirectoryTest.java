@@ -84,7 +84,7 @@ class DataDirectoryTest {
     void clearsInterruptedBootstrap() {
         CrashableFiles files = new CrashableFiles();
         UUID disk = open(files).recovered().self().disk();
-        new TestDirectory(files);
+        open(files).storage().form(CLUSTER, GENESIS);
         files.put(Identity.FILE, new Identity("n1", disk, null).encode());
         Opened opened = open(files);
         assertThat(opened.recovered().cluster()).isNull();
@@ -92,6 +92,15 @@ class DataDirectoryTest {
                 .containsExactly("the bootstrap was interrupted; removed " + FIRST + ", hardstate");
         opened.storage().form(CLUSTER, GENESIS);
         assertThat(all(open(files.powerLost()))).containsExactly(GENESIS);
+    }
+
+    @Test
+    void keepsALogThatHasOutgrownItsIdentity() {
+        d.storage().persist(write(new HardState(5, N2), entries(GENESIS, 4, 2, 10)));
+        d.files.put(Identity.FILE, new Identity("n1", UUID.randomUUID(), null).encode());
+
+        assertThat(refused(d.files)).hasMessageContaining("names no cluster");
+        assertThat(d.files.image()).containsKey(FIRST);
     }
 
     @Test
