@@ -39,6 +39,7 @@ final class ForeignCommands {
         txn                         ?> raftctl kv txn --help
         lease list, lease ls, lease timetolive => leases
         lease revoke                => leases revoke
+        lease show, lease on, lease off ?> raftctl read-lease --help
         lease                       ?> raftctl kv put KEY VALUE --ttl DURATION
         members list, members ls, member ls, node list, node ls => member list
         members add                 => member add
