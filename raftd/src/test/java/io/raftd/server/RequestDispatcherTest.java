@@ -231,6 +231,7 @@ class RequestDispatcherTest {
                         "in_place",
                         "seed_disks",
                         "state_limited_by",
+                        "state_limited_by_disk",
                         "autopilot",
                         "autopilot_tasks",
                         "bootstrap",
