@@ -107,10 +107,10 @@ class MachineChecksTest {
 
     @Test
     void reportsMixedVersions() {
-        FactsFixture fixture = new FactsFixture().node("n2", status -> status.setVersion("2.0.0"));
+        FactsFixture fixture = new FactsFixture().node("n2", status -> status.setVersion("2.1.0"));
         assertThat(fixture.codes()).containsExactly(FindingCode.VERSIONS_DIFFER);
         assertThat(fixture.finding(FindingCode.VERSIONS_DIFFER).evidence())
-                .containsEntry("versions", List.of("1.4.0 on n1,n3", "2.0.0 on n2"));
+                .containsEntry("versions", List.of("2.0.0 on n1,n3", "2.1.0 on n2"));
     }
 
     @Test

@@ -113,13 +113,13 @@ class StatusCommandTest {
                 OpCase.STATUS,
                 (node, request, body) -> Answer.of(Response.newBuilder()
                         .setStatus(node.status()
-                                .setVersion(node.id().equals("n3") ? "2.0.0" : "1.4.0")
+                                .setVersion(node.id().equals("n3") ? "2.1.0" : "2.0.0")
                                 .addJoiners(joiner("n4", "the disk of n4.."))
                                 .addJoiners(joiner("n2", "a new disk of n2"))
                                 .addJoiners(
                                         joiner("n3", "").setDisk(cluster.node(3).disk())))));
         assertThat(cluster.cli().run("status").out())
-                .contains("\nversions differ: 1.4.0 on n1 and n2; 2.0.0 on n3\n")
+                .contains("\nversions differ: 2.0.0 on n1 and n2; 2.1.0 on n3\n")
                 .endsWith("""
 
     n2 at n2.example:7001 waits to join
