@@ -3,7 +3,9 @@ package io.raftctl.backup;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.Store;
-import io.raftd.capacity.RestoreMemory;
+import io.raftd.capacity.RestoreSpace;
+import io.raftd.kv.StateCodec;
+import io.raftd.kv.apply.RestoreTotals;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
@@ -49,11 +51,20 @@ public record StateSpace(Status node) {
         }
     }
 
-    /** Fails if the nodes cannot hold an upload of this size beside their present keys. */
-    public void checkUpload(long bytes) {
-        Advice excess = RestoreMemory.excess(
-                bytes, node.getStateSize(), node.getStateLimit(), node.getStateTwice());
-        if (mayRefuse() && excess != null) {
+    /** Fails if the nodes cannot hold an upload beside their present keys. */
+    public void checkUpload(RestoreTotals upload) {
+        Advice excess = mayRefuse()
+                ? RestoreSpace.inMemory(
+                        upload.bytes(),
+                        node.getStateSize(),
+                        node.getStateLimit(),
+                        node.getStateTwice())
+                : null;
+        if (excess == null && node.hasRestoreLimit()) {
+            excess = RestoreSpace.onDisk(
+                    StateCodec.itemBytes(upload.items(), upload.bytes()), node.getRestoreLimit());
+        }
+        if (excess != null) {
             throw new Failure(ErrorCode.TOO_LARGE, excess.problem())
                     .unchanged()
                     .withNext(excess.steps());

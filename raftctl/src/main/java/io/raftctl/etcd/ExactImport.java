@@ -46,7 +46,7 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
                 target.revision() + (comparison.isComplete() && replaced == 0 ? 0 : 1));
         if (dryRun) {
             StateSpace space = target.space();
-            space.checkUpload(totals.bytes());
+            space.checkUpload(totals);
             space.report(globals, comparison.size.bytes());
         } else {
             confirm(comparison, accounts == null ? AccountList.getDefaultInstance() : present);

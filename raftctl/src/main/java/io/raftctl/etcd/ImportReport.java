@@ -43,7 +43,7 @@ record ImportReport(
     public void text(TextPage page) {
         if (dryRun) {
             page.line("Compared with revision " + revision + " of etcd; nothing changed");
-        } else if (written == 0 && !method.exact) {
+        } else if (written == 0 && !method.exact && !changes) {
             page.line("unchanged");
             return;
         } else {
@@ -63,7 +63,9 @@ record ImportReport(
 
     /** Returns why a merge has written nothing, or no lines. */
     List<String> whyUnchanged() {
-        return !dryRun && written == 0 && !method.exact ? comparison.lines() : List.of();
+        return !dryRun && written == 0 && !method.exact && !changes
+                ? comparison.lines()
+                : List.of();
     }
 
     /** Returns the notes and warnings that the command prints to standard error. */
@@ -75,6 +77,7 @@ record ImportReport(
         if (comparison.leftAlone.count() > 0) {
             notes.add("Left alone, because expiring, so a live client may own them: "
                     + comparison.leftAlone);
+            notes.add("  next: if an earlier import has left them, delete them and import again");
         }
         notes.addAll(method.notes);
         if (dryRun) {

@@ -82,7 +82,7 @@ final class KeyComparison {
             Set<ByteString> spared,
             Consumer<KeyValue> unequal) {
         BiPredicate<KeyValue, @Nullable KeyValue> stays = (item, copy) -> {
-            if (verdict(etcd, item, copy) == Verdict.LEAVE_ALONE) {
+            if (verdict(item, copy) == Verdict.LEAVE_ALONE) {
                 spared.add(item.getKey());
             }
             return spared.contains(item.getKey());
@@ -95,14 +95,14 @@ final class KeyComparison {
     }
 
     /**
-     * The leases move with their clients, so etcd's locks are plain expiring keys here. A key on
-     * one of etcd's leases comes from an earlier import, and belongs to no client of raftd.
+     * The leases move with their clients, so etcd's locks are plain expiring keys here. A key that
+     * has the same lease on both sides keeps its owner if it is written again.
      */
-    private static Verdict verdict(KeySource etcd, KeyValue item, @Nullable KeyValue copy) {
-        boolean imported = copy != null && copy.getLease() != 0 && etcd.ttlMs(copy.getLease()) > 0;
+    private static Verdict verdict(KeyValue item, @Nullable KeyValue copy) {
+        boolean sameOwner = copy != null && copy.getLease() == item.getLease();
         return RestoreRule.ofRestore(
                 item.getLease() == 0 ? Kind.PERMANENT : Kind.EXPIRING,
-                imported ? Kind.ABSENT : Kind.of(copy));
+                sameOwner ? Kind.ABSENT : Kind.of(copy));
     }
 
     /** Compares raftd with etcd. {@code each} receives each key of raftd. */

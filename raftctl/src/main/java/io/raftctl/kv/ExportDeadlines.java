@@ -16,6 +16,7 @@ import io.raftd.protocol.wire.LeaseList;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
+import io.raftd.text.Step;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 final class ExportDeadlines {
     /** For more leases than this, one list of all is cheaper than a request for each. */
     private static final int SINGLE_READS = 100;
+
+    /** How often a key may get a new lease between the read of the key and that of its lease. */
+    private static final int MAX_REFRESHES = 1000;
 
     private final Globals globals;
     private final ClusterClient client;
@@ -74,15 +78,21 @@ final class ExportDeadlines {
      * key with a time to live replaces the lease. Returns null if the key has become permanent.
      */
     private @Nullable Long afterChange(KeyValue item) {
-        TxnResult.OpResult now = store.read(Txn.Range.newBuilder()
-                        .setKeys(KvRequests.key(item.getKey()))
-                        .setDetail(Txn.Range.Detail.KEYS))
-                .getResults(0);
-        if (now.getItemsCount() == 0) {
-            return 0L;
+        Long deadlineMs = null;
+        for (int i = 0; i < MAX_REFRESHES && deadlineMs == null; i++) {
+            TxnResult.OpResult now = store.read(Txn.Range.newBuilder()
+                            .setKeys(KvRequests.key(item.getKey()))
+                            .setDetail(Txn.Range.Detail.KEYS))
+                    .getResults(0);
+            if (now.getItemsCount() == 0) {
+                return 0L;
+            }
+            if (now.getItems(0).getLease() == 0) {
+                return null;
+            }
+            deadlineMs = ofLease(now.getItems(0).getLease());
         }
-        long lease = now.getItems(0).getLease();
-        return lease == 0 ? null : ofLease(lease);
+        return deadlineMs;
     }
 
     /** Asks the state from just before the next revision, which has the lease's last renewal. */
@@ -109,7 +119,8 @@ final class ExportDeadlines {
     /** Fails if some keys were left out, because their deadlines are unknown. */
     void checkKnown() {
         if (replayFailure != null) {
-            throw PastLeases.unknown(unknown, replayFailure);
+            throw PastLeases.unknown(unknown, replayFailure)
+                    .then(Step.note("to import only the other keys, drop the last line: sed '$d'"));
         }
     }
 
@@ -122,7 +133,7 @@ final class ExportDeadlines {
         if (reads++ == SINGLE_READS) {
             listAll();
         }
-        if (past != null && reads > SINGLE_READS && known == null) {
+        if (ofThePast && past != null && reads > SINGLE_READS && known == null) {
             // Only an admin can replay, and an admin's list is complete.
             return listed.get(id);
         }

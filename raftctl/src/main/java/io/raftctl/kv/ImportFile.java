@@ -242,6 +242,8 @@ final class ImportFile implements Closeable {
                 || fields.has(EXPIRING) && !Boolean.FALSE.equals(fields.boolOrNull(EXPIRING))) {
             throw Failure.usage(place + KeyTally.quote(put.key())
                             + " may expire, but the line has no " + EXPIRES_AT)
+                    .withDetails(List.of("kv scan and kv get print no deadline, and a node of 2.0"
+                            + " does not say which keys expire"))
                     .withNext(
                             Step.of("to keep the deadlines, import the output of")
                                     .command("kv", "export"),

@@ -81,7 +81,7 @@ final class OnlineRestore {
             boolean exact = protects || space.lacks(source.stateBytes());
             RestorePass pass = expiring.plan(Store.of(client), exact);
             long growth = exact ? pass.growth() : source.stateBytes();
-            guard.check(client, protects ? pass.lost() : 0, accounts);
+            guard.check(client, protects, pass.lost(), accounts);
             checkSizes(client, space, growth);
 
             RestoreDocument plan = new RestoreDocument(
@@ -124,7 +124,7 @@ final class OnlineRestore {
 
     /** The nodes would refuse the expiring keys only after the commit. */
     private void checkSizes(ClusterClient client, StateSpace space, long growth) {
-        space.checkUpload(source.totals().bytes());
+        space.checkUpload(source.totals());
         space.check(growth);
         Item largest = source.largestExpiring();
         if (largest != null) {

@@ -74,8 +74,7 @@ final class PrefixRestore {
             globals.output().print("unchanged", json -> json(json, plan, dryRun));
             return;
         }
-        guard.check(
-                client, plan.lost() > 0 && guard.protectsKeys(client) ? plan.lost() : 0, accounts);
+        guard.check(client, plan.lost() > 0 && guard.protectsKeys(client), plan.lost(), accounts);
         StateSpace space = StateSpace.of(Store.of(client));
         space.check(plan.growth());
         ChangePlan change = new ChangePlan(

@@ -43,17 +43,22 @@ record RestoreGuard(String file, Contents backup, boolean force, boolean insecur
     /**
      * Fails with all reasons at once.
      *
-     * @param lost how many protected keys the restore would replace or delete
+     * @param protects whether the cluster has keys that {@link #protectsKeys} protects
+     * @param lost how many keys the restore would replace or delete
      */
-    void check(ClusterClient client, long lost, RestoredAccounts accounts) {
+    void check(ClusterClient client, boolean protects, long lost, RestoredAccounts accounts) {
         List<String> reasons = new ArrayList<>();
         List<Step> next = new ArrayList<>();
-        if (lost > 0) {
+        boolean locksOut = accounts.copied() && backup.authentication();
+        if (protects && (lost > 0 || locksOut)) {
+            String harm = lost > 0
+                    ? "replace " + Phrases.count(lost, "key")
+                    : "demand a login from the clients";
             reasons.add(file + " is from another cluster, " + shortId(backup.clusterId())
-                    + ", and would replace " + Phrases.count(lost, "key") + " of cluster "
+                    + ", and would " + harm + " of cluster "
                     + shortId(String.valueOf(client.cluster())));
             next.add(Step.note("check that this is the cluster and the backup that you mean"));
-            next.add(Step.note("to replace them anyway, add --force"));
+            next.add(Step.note("to restore anyway, add --force"));
         }
         if (accounts.unprotected() && !insecure) {
             reasons.add("the keys of " + file + " need a login, but would be open in this cluster");

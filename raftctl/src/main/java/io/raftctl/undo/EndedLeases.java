@@ -2,6 +2,8 @@ package io.raftctl.undo;
 
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toSet;
 
 import io.raftctl.backup.PastLeases;
 import io.raftctl.cli.CodedException;
@@ -14,30 +16,28 @@ import io.raftctl.offline.MemoryException;
 import io.raftd.protocol.wire.LeaseList;
 import io.raftd.protocol.wire.LeaseOp;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out how much time the old keys have left whose leases are gone. If the mistake has ended a
- * lease, by revoking it or by taking its only key, the keys keep their deadline. A lease that has
- * ended later would have taken its keys along anyway.
+ * lease, by revoking it or by taking its only key, the keys keep their deadline. A lease that
+ * another entry has ended would have taken its keys along anyway.
  */
 final class EndedLeases {
     private final Globals globals;
     private final ClusterProbe probe;
-    private final long lastIndex;
+
     private @Nullable CodedException failure;
 
-    /** {@code lastIndex} is that of the mistake's last entry. */
-    EndedLeases(Globals globals, ClusterProbe probe, long lastIndex) {
+    EndedLeases(Globals globals, ClusterProbe probe) {
         this.globals = globals;
         this.probe = probe;
-        this.lastIndex = lastIndex;
     }
 
     /** Tells the reversals whose leases have ended. Returns whether there were any. */
@@ -45,10 +45,8 @@ final class EndedLeases {
         List<Reversal> waiting =
                 reversals.stream().filter(Reversal::countsOnOldLease).toList();
         Set<Long> ended = ended(waiting);
-        List<Reversal> orphans = waiting.stream()
-                .filter(each -> ended.contains(each.lease()))
-                .sorted(Comparator.comparingLong(Reversal::index))
-                .toList();
+        List<Reversal> orphans =
+                waiting.stream().filter(each -> ended.contains(each.lease())).toList();
         if (orphans.isEmpty()) {
             return false;
         }
@@ -87,17 +85,21 @@ final class EndedLeases {
     }
 
     /** Returns the deadlines of the leases that the mistake has ended. */
-    private Map<Long, Long> deadlines(List<Reversal> inLogOrder) {
+    private Map<Long, Long> deadlines(List<Reversal> orphans) {
+        TreeMap<Long, Set<Long>> leasesByEntry = orphans.stream()
+                .collect(groupingBy(
+                        Reversal::index, TreeMap::new, mapping(Reversal::lease, toSet())));
         Map<Long, Long> deadlines = new HashMap<>();
         try {
-            PastLeases past =
-                    new PastLeases(globals, probe, inLogOrder.getFirst().index() - 1);
-            for (Reversal each : inLogOrder) {
-                past.advance(each.index() - 1);
-                deadlines.compute(each.lease(), (lease, _) -> past.deadlineMs(lease));
-            }
-            past.advance(lastIndex);
-            deadlines.keySet().removeIf(lease -> past.deadlineMs(lease) != null);
+            PastLeases past = new PastLeases(globals, probe, leasesByEntry.firstKey() - 1);
+            leasesByEntry.forEach((index, leases) -> {
+                past.advance(index - 1);
+                leases.forEach(lease -> deadlines.compute(lease, (_, _) -> past.deadlineMs(lease)));
+                past.advance(index);
+                leases.stream()
+                        .filter(lease -> past.deadlineMs(lease) != null)
+                        .forEach(deadlines::remove);
+            });
             return deadlines;
         } catch (OutOfMemoryError e) {
             throw MemoryException.heapIsFull();

@@ -56,8 +56,8 @@ final class Reversal {
     /** The key before the mistake. Version 0 means that it did not exist. */
     private final KeyValue before;
 
-    /** The log entry that has changed it. */
-    private final long index;
+    /** The log entry that has taken it off its lease, or else the last one that has changed it. */
+    private long index;
 
     /** What {@link #before} counts as today. */
     private Kind old;
@@ -72,6 +72,7 @@ final class Reversal {
     private @Nullable KeyValue later;
 
     private long laterIndex;
+    private boolean leftLease;
 
     /** Whether an earlier undo brought the key back after somebody else had deleted it again. */
     private boolean corrects;
@@ -86,6 +87,7 @@ final class Reversal {
         before = change.getPrevious();
         after = change.getItem();
         index = change.getLogIndex();
+        leftLease = after.getLease() != before.getLease();
         old = Kind.of(present(before)).aged(OldKey.NEVER, 0);
     }
 
@@ -162,8 +164,10 @@ final class Reversal {
     }
 
     /** Records a further change that is part of the mistake. */
-    void continued(KeyValue item) {
-        after = item;
+    void continued(KeyChange change) {
+        index = leftLease ? index : change.getLogIndex();
+        after = change.getItem();
+        leftLease |= after.getLease() != lease();
         beforeExpiry = null;
     }
 

@@ -72,7 +72,7 @@ final class Undo {
         }
         plan = new UndoPlan(mistake::includes, this::isExpiry, this::operations);
         changes = new Changes(globals, probe, keys, range, this::observe);
-        ended = new EndedLeases(globals, probe, range.to());
+        ended = new EndedLeases(globals, probe);
         leases = new NewLeases(globals.machine(), probe.client());
     }
 

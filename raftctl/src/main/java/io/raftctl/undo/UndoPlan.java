@@ -45,7 +45,7 @@ final class UndoPlan {
             if (known == null || known.isWrittenSince()) {
                 keys.put(item.getKey(), new Reversal(change));
             } else {
-                known.continued(item);
+                known.continued(change);
             }
         } else if (known != null) {
             if (item.getVersion() == 0

@@ -133,7 +133,9 @@ record UndoReport(
         return new Failure(ErrorCode.REFUSED, "the undo would overwrite later writes")
                 .unchanged()
                 .withDetails(lines())
-                .withNext(Step.of("to undo those too, check the plan of:").command(words));
+                .withNext(
+                        Step.of("to undo those too, check the plan of:").command(words),
+                        Step.note("that range also has all other writes in between"));
     }
 
     /** Returns the printable ASCII with which two keys both begin. */

@@ -94,6 +94,9 @@ class ProtectedBackupIT {
         }
 
         startOver(() -> {});
+        run("kv put alive 1 --ttl 1h");
+        assertRefused(whole, "demand a login", "--force");
+        run("kv del alive");
         run("kv put pay/other 1");
         assertRefused(whole + " --prefix pay/", "another cluster", "would be open");
         assertRefused(whole + " --prefix pay/ --insecure", "another cluster", "--force");

@@ -2,6 +2,7 @@ package io.raftctl.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode.Answer;
@@ -101,6 +102,22 @@ class MergingImportTest {
             assertThat(result.err()).contains("revision 100 is below etcd's 102", "as an admin");
         }
         assertThat(storedKeys()).isEmpty();
+    }
+
+    @Test
+    void keyOfAClientThatHasMovedIsLeftAlone() {
+        etcd.lease(7, 600).lease(8, 600).put("leader", "A", 7);
+        stored.add(KeyValue.newBuilder()
+                .setKey(ByteString.copyFromUtf8("leader"))
+                .setValue(ByteString.copyFromUtf8("B"))
+                .setLease(8)
+                .build());
+
+        Cli.Result result = merge("--yes");
+
+        assertThat(result.exit()).as(result.err()).isZero();
+        assertThat(result.err()).contains("Left alone", "'leader'", "import again");
+        assertThat(storedKeys()).containsExactly("leader");
     }
 
     @Test

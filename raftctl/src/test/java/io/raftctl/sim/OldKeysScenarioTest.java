@@ -1,15 +1,20 @@
 package io.raftctl.sim;
 
 import static io.raftd.sim.SimPlan.SECOND;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonParser;
+import com.google.protobuf.ByteString;
 import io.raftctl.cli.Cli;
 import io.raftd.node.StateBudget;
+import io.raftd.protocol.wire.Request;
 import io.raftd.sim.Simulator;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -40,6 +45,16 @@ class OldKeysScenarioTest {
             cli = new Cli()
                     .on(machine)
                     .with("RAFTCTL_ENDPOINTS", machine.endpoints().getFirst());
+        }
+
+        /** Has another client send a request after a delay in ns. */
+        void send(Request.Builder request, long delay) {
+            Request sent = request.setTimeoutMs(1000).build();
+            world.events()
+                    .after(
+                            delay,
+                            () -> requireNonNull(world.node("n1").server())
+                                    .execute(1, sent, new byte[0], _ -> {}));
         }
 
         Cli.Result run(String line) {
@@ -184,6 +199,55 @@ class OldKeysScenarioTest {
 
         assertThat(scan.exit()).isEqualTo(7);
         assertThat(scan.err()).contains("the list is incomplete");
+    }
+
+    @Test
+    void exportFollowsAKeyThatIsRefreshedAllTheTime() {
+        cluster.succeed("kv put alive yes --ttl 1h");
+        Request.Builder refresh = Request.newBuilder();
+        refresh.getTxnBuilder()
+                .addThenBuilder()
+                .getPutBuilder()
+                .setKey(ByteString.copyFromUtf8("alive"))
+                .setTtlMs(60_000);
+        for (int i = 0; i < 100; i++) {
+            cluster.send(refresh, i * SECOND / 2000);
+        }
+
+        String line = cluster.succeed("kv export");
+
+        long leftMs = Instant.parse(JsonParser.parseString(line)
+                                .getAsJsonObject()
+                                .get("expiresAt")
+                                .getAsString())
+                        .toEpochMilli()
+                - Simulator.EPOCH_MS
+                - cluster.world.events().now() / 1_000_000;
+        assertThat(leftMs)
+                .as("the deadline of a refresh, not that of a replay")
+                .isBetween(59_000L, 61_000L);
+    }
+
+    @Test
+    void undoLeavesOutAKeyWhoseLeaseAnotherWriteHasRevoked() throws IOException {
+        cluster.succeed("kv import "
+                + lines(
+                        2,
+                        "\"value\":\"v\",\"expiresAt\":\"2024-01-01T00:00:00Z\",\"lease\":\"7\""));
+        String lease = JsonParser.parseString(cluster.succeed("kv export k/00001"))
+                .getAsJsonObject()
+                .get("lease")
+                .getAsString();
+        String first = cluster.succeed("kv del k/00000");
+        Request.Builder revoke = Request.newBuilder();
+        revoke.getLeaseBuilder().getRevokeBuilder().setId(Long.parseUnsignedLong(lease, 16));
+        cluster.send(revoke, 0);
+        cluster.world.run(SECOND);
+        String undo = "undo --yes --revision " + first + ".." + cluster.succeed("kv put other 1");
+
+        assertThat(cluster.succeed(undo + " --prefix k/00000")).isEqualTo("unchanged");
+        cluster.succeed(undo);
+        assertThat(cluster.succeed("kv scan k/ --count-only")).isEqualTo("2");
     }
 
     @Test

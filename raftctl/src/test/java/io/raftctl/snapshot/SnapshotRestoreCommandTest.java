@@ -13,6 +13,7 @@ import io.raftctl.offline.SampleSnapshot;
 import io.raftctl.offline.StartRevision;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request.OpCase;
+import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Restore.StepCase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -129,6 +130,19 @@ class SnapshotRestoreCommandTest {
         assertThat(result.out())
                 .contains("Now    7 keys\n", "After  3 keys, as of 2023-11-14 22:13:20Z\n");
         assertThat(store.asked).isEmpty();
+    }
+
+    @Test
+    void dryRunKnowsThatTheDisksAreTooSmall() {
+        cluster.on(
+                OpCase.STATUS,
+                (node, request, body) -> Answer.of(
+                        Response.newBuilder().setStatus(node.status().setRestoreLimit(10))));
+
+        Result result = restore("--dry-run");
+
+        assertThat(result.exit()).isEqualTo(2);
+        assertThat(result.err()).contains("the disks have space for only 10 B");
     }
 
     @Test

@@ -139,6 +139,7 @@ public final class StatusReport {
                 .setStateTwice(now.machine().size().twiceBytes())
                 .setStateFull(now.machine().size().full())
                 .setStateLimitedBy(now.machine().size().limitedBy())
+                .setRestoreLimit(now.machine().size().restoreBytes())
                 .setStateLimitedByDisk(
                         now.machine().size().diskBytes() < now.machine().size().maxBytes())
                 .setStateDigest(now.machine().digest())

@@ -1,7 +1,7 @@
 package io.raftd.server.store;
 
 import com.google.protobuf.ByteString;
-import io.raftd.capacity.RestoreMemory;
+import io.raftd.capacity.RestoreSpace;
 import io.raftd.kv.StateCodec;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandResult;
@@ -19,7 +19,6 @@ import io.raftd.server.call.ClientRequest;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.server.events.EventJournal;
 import io.raftd.text.Advice;
-import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -103,16 +102,10 @@ public final class RestoreRequests {
      */
     public static @Nullable Advice excess(io.raftd.protocol.wire.Restore wire, StateSize now) {
         var begin = wire.hasBeginImport() ? wire.getBeginImport() : wire.getBegin();
-        Advice memory = RestoreMemory.excess(
+        Advice memory = RestoreSpace.inMemory(
                 begin.getBytes(), now.bytes(), now.maxBytes(), now.twiceBytes());
         long stored = StateCodec.itemBytes(begin.getItems(), begin.getBytes());
-        if (memory != null || stored <= now.restoreBytes()) {
-            return memory;
-        }
-        return Advice.of(
-                "the restore has " + Phrases.size(stored) + ", but the disks have space for only "
-                        + Phrases.size(now.restoreBytes()),
-                "give the nodes more disk space, or delete keys first");
+        return memory == null ? RestoreSpace.onDisk(stored, now.restoreBytes()) : memory;
     }
 
     /**
