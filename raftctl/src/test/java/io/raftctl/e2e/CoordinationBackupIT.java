@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CoordinationBackupIT {
     private static final long BUMP = 1_000_000_000_000L;
     private static final Duration TTL = Duration.ofHours(1);
+    private static final Duration AGE = Duration.ofMillis(1500);
 
     @RegisterExtension
     final OperatedCluster daemons = new OperatedCluster();
@@ -112,7 +113,7 @@ class CoordinationBackupIT {
     /** Waits until the log records that part of the lease's time to live has passed. */
     private void ageLease() {
         try (RaftdClient client = connect()) {
-            await().atMost(ProcessCluster.BOUND).until(() -> leaseAge(client).toMillis() > 1500);
+            await().atMost(ProcessCluster.BOUND).until(() -> leaseAge(client).compareTo(AGE) > 0);
             client.delete("missing");
         }
     }
@@ -144,10 +145,9 @@ class CoordinationBackupIT {
 
     /** Starts the node, and returns its first revision. */
     private long assertNewCluster(LiveNode node, long before) throws InterruptedException {
-        long start = System.nanoTime();
         node.start();
         try (RaftdClient client = connect()) {
-            assertThat(leaseAge(client)).isLessThan(Duration.ofNanos(System.nanoTime() - start));
+            assertThat(leaseAge(client)).as("the key keeps its deadline").isGreaterThan(AGE);
             long first = revision();
             assertThat(first).isGreaterThan(before + 100_000);
             assertThat(client.history(Keys.prefix(""), 0)).isEmpty();
