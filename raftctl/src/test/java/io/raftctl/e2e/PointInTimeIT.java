@@ -230,11 +230,11 @@ class PointInTimeIT {
                 .contains(
                         "Now    6 keys",
                         "After  6 keys",
-                        "2 created, 1 replaced, 2 deleted, in one atomic write",
-                        "expiring in the cluster: 2 keys ('app/held' and 'app/lock')");
+                        "2 created, 2 replaced, 2 deleted, in one atomic write",
+                        "a live client may own them: 1 key ('app/lock')");
         JsonObject restored = cluster.look(restore);
         assertThat(restored.get("skippedKeys").getAsLong()).isZero();
-        assertThat(restored.get("kept").toString()).contains("app/held", "app/lock");
+        assertThat(restored.get("kept").toString()).contains("app/lock").doesNotContain("app/held");
         assertThat(cluster.look("kv", "scan").getAsJsonArray("items"))
                 .extracting(item -> item.getAsJsonObject().get("key").getAsString() + "="
                         + item.getAsJsonObject().get("value").getAsString())
@@ -242,7 +242,7 @@ class PointInTimeIT {
                         "a=new",
                         "app/changed=old",
                         "app/deleted=old",
-                        "app/held=new",
+                        "app/held=old",
                         "app/lock=new",
                         "app/same=old",
                         "app/token=old",

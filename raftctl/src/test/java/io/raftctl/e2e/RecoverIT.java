@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.raftctl.offline.StartRevision;
 import io.raftd.fixture.LiveNode;
 import io.raftd.testing.Ended;
 import java.io.IOException;
@@ -207,7 +208,7 @@ class RecoverIT {
         Path file = n1.data().resolveSibling("backup.snap");
         daemons.succeed("snapshot", "save", file.toString());
         daemons.succeed("kv", "put", "later", "x");
-        long clock = System.currentTimeMillis() * 1000;
+        long clock = StartRevision.of(0, 0, null, System.currentTimeMillis());
         n1.stop();
         OperatedCluster.delete(n1.data());
         Ended restored = Launchers.raftctl(

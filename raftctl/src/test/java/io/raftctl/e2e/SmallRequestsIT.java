@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.Failure;
+import io.raftctl.cluster.WideTxn;
 import io.raftctl.cluster.WriteBatches;
 import io.raftctl.offline.SampleLog;
 import io.raftctl.offline.SampleSnapshot;
@@ -68,11 +69,9 @@ class SmallRequestsIT {
                     client,
                     write -> write,
                     writes -> Failure.check(client.call(
-                            Request.newBuilder()
-                                    .setTxn(Txn.newBuilder().addAllThen(writes))
-                                    .build(),
+                            Request.newBuilder().setTxn(WideTxn.of(writes)).build(),
                             ByteString.EMPTY)));
-            for (int i = 0; i < 3 * 127; i++) {
+            for (int i = 0; i < 3 * 128; i++) {
                 ByteString key = ByteString.copyFromUtf8("k" + i);
                 Txn.Builder ifAbsent = Txn.newBuilder();
                 ifAbsent.addComparesBuilder().getKeysBuilder().setKey(key);
@@ -85,7 +84,7 @@ class SmallRequestsIT {
             batches.flush();
             assertThat(batches.count()).isEqualTo(3);
         }
-        assertThat(cluster.look("kv", "scan").getAsJsonArray("items")).hasSize(3 * 127);
+        assertThat(cluster.look("kv", "scan").getAsJsonArray("items")).hasSize(3 * 128);
     }
 
     @Test
