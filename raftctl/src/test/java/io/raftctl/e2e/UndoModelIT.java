@@ -83,24 +83,29 @@ class UndoModelIT {
             cluster.look("kv", "compact", revision, "--yes");
         }
 
-        JsonObject done = cluster.look(undo.toArray(String[]::new));
-
         Map<String, String> expected = model(
                 log,
                 (write, key) -> write.index >= first.index
                         && write.index <= to
                         && (!oneWriter || write.writer == first.writer)
                         && key.startsWith(prefix));
+        if (expected.equals(before)) {
+            // Whether later writes are the reason decides the exit code; see RestoreModelTest.
+            assertThat(cluster.inside(undo.toArray(String[]::new)).exit()).isIn(0, 6);
+            assertThat(scan(root)).as("seed %d: %s", seed, undo).isEqualTo(before);
+            return;
+        }
+
+        JsonObject done = cluster.look(undo.toArray(String[]::new));
+
         assertThat(scan(root)).as("seed %d: %s", seed, undo).isEqualTo(expected);
         assertThat(cluster.look(undo.toArray(String[]::new)).get("changed").getAsBoolean())
                 .isFalse();
         List<String> inverse = new ArrayList<>();
         done.getAsJsonArray("inverse").forEach(word -> inverse.add(word.getAsString()));
-        if (!expected.equals(before)) {
-            inverse.add("--yes");
-            cluster.look(inverse.toArray(String[]::new));
-            assertThat(scan(root)).as("seed %d: %s", seed, inverse).isEqualTo(before);
-        }
+        inverse.add("--yes");
+        cluster.look(inverse.toArray(String[]::new));
+        assertThat(scan(root)).as("seed %d: %s", seed, inverse).isEqualTo(before);
     }
 
     private String session(long index) {
