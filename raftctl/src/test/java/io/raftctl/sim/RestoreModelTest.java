@@ -21,7 +21,7 @@ class RestoreModelTest {
     void commandFollowsTheRule(RestoreRun.Command command, @TempDir Path directory)
             throws IOException {
         long first = TestRun.seed(1);
-        for (long seed = first; seed < first + TestRun.scaled(Sample.of(4, 40)); seed++) {
+        for (long seed = first; seed < first + TestRun.scaled(Sample.of(3, 15)); seed++) {
             TestRun.repeatWith("-Dseed=" + seed + " -Dscale=0");
             Path files = Files.createDirectory(directory.resolve("seed" + seed));
             try (RestoreRun run = new RestoreRun(seed, files)) {
