@@ -1,5 +1,7 @@
 package io.raftctl.docs;
 
+import io.raftctl.e2e.Shims;
+import io.raftd.fixture.DaemonProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,10 +26,19 @@ class ConsoleExamplesIT {
 
     @BeforeAll
     static void startPlayground(@TempDir Path home) throws Exception {
-        shared = new ExampleSandbox(home);
+        shared = sandbox(home);
         shared.verify(List.of(
                 new ConsoleExample("raftctl playground --detach", "..."),
                 new ConsoleExample("raftctl wait healthy", "")));
+    }
+
+    /** Other tests share the disk, and one slow fsync would add a warning to the output. */
+    private static ExampleSandbox sandbox(Path home) throws IOException {
+        return new ExampleSandbox(
+                home,
+                "env",
+                "LD_PRELOAD=" + Shims.compile("no-fsync", home),
+                "RAFTD_JAVA_OPTS=" + DaemonProcess.SHORT_RUN_FLAGS);
     }
 
     @AfterAll
@@ -47,7 +58,7 @@ class ConsoleExamplesIT {
     void commandsWorkAsDocumented(MarkdownPage page, @TempDir Path home) throws Exception {
         List<ConsoleExample> examples = ConsoleExample.parse(page.lines());
         if (examples.stream().anyMatch(ExampleSandbox::startsNodes)) {
-            try (ExampleSandbox own = new ExampleSandbox(home)) {
+            try (ExampleSandbox own = sandbox(home)) {
                 own.verify(examples);
             }
         } else {
