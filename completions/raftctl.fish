@@ -1208,7 +1208,7 @@ function __raftctl_options
             printf '%s\t%s\n' --prefix 'merge only the keys with this prefix'
             printf '%s\t%s\n' --merge 'always merge, and keep all that only raftd has'
             printf '%s\t%s\n' --insecure 'copy keys that need a login to where they need none'
-            printf '%s\t%s\n' --force 'no effect; see --insecure'
+            printf '%s\t%s\n' --force 'in a merge, also overwrite keys that are on another lease'
             printf '%s\t%s\n' --dry-run 'only compare both sides'
             printf '%s\t%s\n' --no-fence 'when run by raftctl lock, write even if the lock has been lost'
             printf '%s\t%s\n' --context 'named cluster to use'

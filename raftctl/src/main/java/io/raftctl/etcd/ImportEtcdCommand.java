@@ -36,6 +36,7 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
     private String prefix = "";
     private boolean merge;
     private boolean insecure;
+    private boolean force;
     private boolean dryRun;
 
     @Override
@@ -54,7 +55,8 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
                         + " which needs an admin.",
                 "Exit code 11: the copy is made, but etcd has changed meanwhile, as it does"
                         + " in a rehearsal, or no longer answers. Or the file is no backup,"
-                        + " and may lack the last writes.");
+                        + " and may lack the last writes. Or a merge has left a key alone,"
+                        + " because a client of raftd may own it.");
         syntax.option("--file")
                 .label("FILE")
                 .about("read a backup of etcd, or its member/snap/db; - is stdin")
@@ -67,7 +69,9 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
                 .about("always merge, and keep all that only raftd has")
                 .flag(on -> merge = on);
         SharedOptions.insecure(syntax).flag(on -> insecure = on);
-        syntax.option("--force").about("no effect; see --insecure").flag(_ -> {});
+        syntax.option("--force")
+                .about("in a merge, also overwrite keys that are on another lease")
+                .flag(on -> force = on);
         SharedOptions.dryRun(syntax).about("only compare both sides").flag(on -> dryRun = on);
         globals().fence().describe(syntax);
         syntax.examples(
@@ -91,7 +95,7 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
             }
             report.notes().forEach(globals()::warn);
             if (!dryRun) {
-                report.latest().checkComplete();
+                report.checkComplete();
             }
             return 0;
         } catch (Failure e) {
@@ -182,7 +186,8 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
     }
 
     private ImportReport merge(KeySource source, ImportTarget target, String reason) {
-        return new MergingImport(globals(), source, target, reason, insecure, new HashSet<>())
+        return new MergingImport(
+                        globals(), source, target, reason, insecure, force, new HashSet<>())
                 .run(dryRun);
     }
 

@@ -1,8 +1,10 @@
 package io.raftctl.etcd;
 
+import io.raftctl.cli.Failure;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.AccountList;
 import io.raftd.text.Phrases;
 import java.util.ArrayList;
@@ -75,15 +77,28 @@ record ImportReport(
             notes.add("Left out " + comparison.expired + " whose lease has ended");
         }
         if (comparison.leftAlone.count() > 0) {
-            notes.add("Left alone, because expiring, so a live client may own them: "
-                    + comparison.leftAlone);
-            notes.add("  next: if an earlier import has left them, delete them and import again");
+            notes.add((dryRun ? "Would leave" : "Left") + " alone " + comparison.leftAlone
+                    + " that a client of raftd may own");
         }
         notes.addAll(method.notes);
         if (dryRun) {
             notes.addAll(latest.warnings());
         }
         return notes;
+    }
+
+    /**
+     * Fails with a partial result unless raftd has all of etcd's keys. If a key was left alone, its
+     * owner in etcd would not find it after the move.
+     */
+    void checkComplete() {
+        latest.checkComplete();
+        if (comparison.leftAlone.count() > 0) {
+            throw new Failure(
+                            ErrorCode.PARTLY_DONE,
+                            "the copy is made, but lacks etcd's " + comparison.leftAlone)
+                    .withNext("if raftd only has these from an earlier merge, add --force");
+        }
     }
 
     @Override

@@ -71,6 +71,7 @@ final class KeyComparison {
      * Compares etcd with raftd, which is to keep its other keys.
      *
      * @param each receives each key of etcd
+     * @param force whether etcd's keys replace those that a client of raftd may own
      * @param spared the keys to leave alone. It grows, and so keeps one that expires between
      *     passes.
      * @param unequal receives each other key of etcd that is missing or different in raftd
@@ -79,10 +80,11 @@ final class KeyComparison {
             KeySource etcd,
             KeyCursor<KeyValue> raftd,
             Consumer<KeyValue> each,
+            boolean force,
             Set<ByteString> spared,
             Consumer<KeyValue> unequal) {
         BiPredicate<KeyValue, @Nullable KeyValue> stays = (item, copy) -> {
-            if (verdict(item, copy) == Verdict.LEAVE_ALONE) {
+            if (!force && verdict(item, copy) == Verdict.LEAVE_ALONE) {
                 spared.add(item.getKey());
             }
             return spared.contains(item.getKey());

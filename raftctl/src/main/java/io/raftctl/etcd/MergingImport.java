@@ -23,6 +23,7 @@ import java.util.function.Consumer;
  *
  * @param reason why the import cannot be exact
  * @param insecure whether keys that are behind passwords may become open
+ * @param force whether to overwrite keys that a client of raftd may own
  * @param spared collects the keys that are left alone
  */
 record MergingImport(
@@ -31,6 +32,7 @@ record MergingImport(
         ImportTarget target,
         String reason,
         boolean insecure,
+        boolean force,
         Set<ByteString> spared) {
     ImportReport run(boolean dryRun) {
         try {
@@ -166,6 +168,7 @@ record MergingImport(
                     source,
                     target.keys(),
                     progress.keys(activity, source.count()),
+                    force,
                     spared,
                     unequal);
         }

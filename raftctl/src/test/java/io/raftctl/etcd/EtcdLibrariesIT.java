@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftctl.e2e.OperatedCluster;
 import io.raftctl.e2e.ProcessCluster;
 import io.raftd.client.api.HeldLock;
+import io.raftd.client.api.LockOptions;
 import io.raftd.client.api.RaftdClient;
 import io.raftd.fixture.LiveNode;
+import io.raftd.testing.Ended;
 import io.raftd.testing.Running;
 import io.raftd.testing.Subprocess;
 import java.nio.file.Files;
@@ -60,9 +62,10 @@ class EtcdLibrariesIT {
                 client.delete("/locks/job");
             }
             programs.provide("python_lock.py");
+            LockOptions options = LockOptions.ttl(Duration.ofMinutes(2));
             Running python = programs.start("/usr/bin/python3", "python_lock.py " + node.address());
             awaitOutput(python, "held");
-            try (HeldLock ours = client.lock("job")) {
+            try (HeldLock ours = client.lock("job", options)) {
                 daemons.look("kv", "put", "/plain", "1");
                 daemons.look("snapshot", "restore", earlier, "--prefix", "/", "--yes");
                 daemons.look("kv", "put", "/plain", "2");
@@ -77,7 +80,9 @@ class EtcdLibrariesIT {
                                 .put("/locks/job", "in etcd", 7)
                                 .put("/other", "", 0)
                                 .backup());
-                daemons.look("import", "etcd", "--file", etcd.toString(), "--yes");
+                Ended merged = daemons.inside("import", "etcd", "--file", etcd.toString(), "--yes");
+                assertThat(merged.exit()).isEqualTo(11);
+                assertThat(merged.err()).contains("lacks etcd's 1 key ('/locks/job')");
                 client.fenced(ours).put("/plain", "still the holder");
 
                 daemons.look("snapshot", "save", later);
@@ -94,8 +99,13 @@ class EtcdLibrariesIT {
                         node.address());
                 node.start();
                 daemons.awaitHealthy();
-                assertThat(daemons.inside("kv", "scan", "/raftctl/locks/").out())
-                        .contains(Long.toHexString(ours.id()));
+                // Our client stays with its cluster. The new one keeps the lock until that has run
+                // out.
+                try (RaftdClient rival = RaftdClient.connect(daemons.reach(ProcessCluster.BOUND))) {
+                    assertThat(rival.tryLock("job", options, Duration.ZERO)).isEmpty();
+                    assertThat(rival.get(ours.key())).isPresent();
+                    assertThat(ours.isHeld()).isTrue();
+                }
                 Files.createFile(programs.directory().resolve("stop"));
                 assertThat(python.finish()).isEqualTo("held\npassed\n");
             }

@@ -162,6 +162,26 @@ class ImportEtcdIT {
     }
 
     @Test
+    void mergeAfterARehearsalSucceedsOnlyWithEtcdsLatestValues() throws Exception {
+        try (GrpcClient etcd = connect(source);
+                GrpcClient raftd = connect(daemons)) {
+            String merge = "--merge --yes --endpoints=" + source.endpoints();
+            grant(etcd, 111);
+            put(etcd, bytes("svc/a"), bytes("old address"), 111);
+            assertThat(run(merge).exit()).isZero();
+            List<KeyValuePair> rehearsed = contents(raftd);
+            grant(etcd, 222);
+            put(etcd, bytes("svc/a"), bytes("new address"), 222);
+
+            assertFailed(run(merge), 11, "'svc/a'", "--force");
+            assertThat(contents(raftd)).isEqualTo(rehearsed);
+
+            assertThat(run(merge + " --force").exit()).isZero();
+            assertThat(contents(raftd)).isEqualTo(contents(etcd));
+        }
+    }
+
+    @Test
     void copiesOneRevisionAndOverwritesOnlyWithConsent() throws Exception {
         try (GrpcClient etcd = connect(source);
                 GrpcClient raftd = connect(daemons)) {

@@ -104,20 +104,25 @@ class MergingImportTest {
         assertThat(storedKeys()).isEmpty();
     }
 
+    /** Nothing tells a client that has moved from the remains of a rehearsal. */
     @Test
-    void keyOfAClientThatHasMovedIsLeftAlone() {
-        etcd.lease(7, 600).lease(8, 600).put("leader", "A", 7);
+    void keyOnAnotherLeaseIsLeftAloneAndTheCopyIsIncomplete() {
+        etcd.lease(7, 600).lease(8, 600).put("leader", "A", 7).put("plain", "1", 0);
         stored.add(KeyValue.newBuilder()
                 .setKey(ByteString.copyFromUtf8("leader"))
                 .setValue(ByteString.copyFromUtf8("B"))
                 .setLease(8)
                 .build());
 
-        Cli.Result result = merge("--yes");
-
-        assertThat(result.exit()).as(result.err()).isZero();
-        assertThat(result.err()).contains("Left alone", "'leader'", "import again");
-        assertThat(storedKeys()).containsExactly("leader");
+        Cli.Result dry = merge("--dry-run");
+        assertThat(dry.exit()).as(dry.err()).isZero();
+        assertThat(dry.err()).contains("Would leave alone 1 key ('leader')");
+        for (int run = 0; run < 2; run++) {
+            Cli.Result result = merge("--yes");
+            assertThat(result.exit()).isEqualTo(ErrorCode.PARTLY_DONE.exit());
+            assertThat(result.err()).contains("lacks etcd's 1 key ('leader')", "--force");
+            assertThat(storedKeys()).containsExactly("leader", "plain");
+        }
     }
 
     @Test

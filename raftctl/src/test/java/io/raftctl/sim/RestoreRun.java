@@ -294,12 +294,18 @@ final class RestoreRun implements AutoCloseable {
         List<String> words = List.of("import", "etcd", "--file", file.toString());
 
         Workstation.Result result = run(words);
-        if (!contended.isEmpty() && result.exit() != 0) {
-            assertThat(result.json().toString()).contains("stop the clients that write");
+        if (!contended.isEmpty() && result.json().toString().contains("stop the clients that")) {
             result = raftctl.run(words);
         }
 
-        succeeds(result);
+        boolean complete = keys.values().stream()
+                .allMatch(key -> key.equals(RestoreModel.merged(key, now.keys().get(key.name()))));
+        assertThat(result.exit())
+                .as("%s", result)
+                .isIn(
+                        complete && !contended.isEmpty()
+                                ? List.of(0, 11)
+                                : List.of(complete ? 0 : 11));
         State source = new State(0, keys, Map.of());
         compare(source, now, (name, key) -> RestoreModel.merged(keys.get(name), key));
     }
@@ -308,10 +314,11 @@ final class RestoreRun implements AutoCloseable {
         State old = clients.state();
         String file = save();
         goOn();
+        if (random.nextInt(3) == 0) {
+            interruptAndRepeat(file, directory.resolve("partial"));
+        }
         Path data = directory.resolve("data");
-        succeeds(raftctl.runUnrecorded(List.of(
-                ("snapshot restore " + file + " --data-dir " + data + " --id n1 --listen h:1")
-                        .split(" "))));
+        succeeds(restoreInto(file, data));
 
         SortedMap<String, StoredKey> found = keysIn(data);
         for (String name : names(old, new State(0, found, Map.of()))) {
@@ -325,6 +332,31 @@ final class RestoreRun implements AutoCloseable {
                             : usable(old, name),
                     found.get(name));
         }
+    }
+
+    private Workstation.Result restoreInto(String file, Path data) {
+        return raftctl.runUnrecorded(List.of(
+                ("snapshot restore " + file + " --data-dir " + data + " --id n1 --listen h:1")
+                        .split(" ")));
+    }
+
+    /**
+     * This command takes no virtual time, so the test deletes its last files as if it had been
+     * killed before them. A repetition must not take the rest for a finished restore.
+     */
+    private void interruptAndRepeat(String file, Path data) throws IOException {
+        succeeds(restoreInto(file, data));
+        List<Path> lastFirst =
+                new ArrayList<>(List.of(data.resolve("identity"), data.resolve("hardstate")));
+        try (Stream<Path> segments = Files.list(data.resolve("log"))) {
+            segments.forEach(lastFirst::add);
+        }
+        for (Path each : lastFirst.subList(0, 1 + random.nextInt(lastFirst.size()))) {
+            Files.delete(each);
+        }
+        Workstation.Result again = restoreInto(file, data);
+        assertThat(again.exit()).as("%s", again).isEqualTo(6);
+        assertThat(again.json().toString()).contains("give a new or empty directory");
     }
 
     private SortedMap<String, StoredKey> keysIn(Path data) throws IOException {
