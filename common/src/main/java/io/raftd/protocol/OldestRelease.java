@@ -31,10 +31,18 @@ public final class OldestRelease {
         int minor = Integer.parseInt(numbers.group(2));
         return major > MAJOR || major == MAJOR && minor >= MINOR
                 ? null
-                : Advice.of(
-                        node + " runs raftd " + major + "." + minor + ", and this release needs "
-                                + VERSION + " or newer",
-                        "upgrade all nodes to " + VERSION
-                                + " first, or stop them all and start this release on their data");
+                : tooOld(node, "raftd " + major + "." + minor);
+    }
+
+    /** Returns the refusal of a node that is too old, and whose version is unknown. */
+    public static Advice refusal(String node) {
+        return tooOld(node, "an old raftd");
+    }
+
+    private static Advice tooOld(String node, String release) {
+        return Advice.of(
+                node + " runs " + release + ", and this release needs " + VERSION + " or newer",
+                "upgrade all nodes to " + VERSION
+                        + " first, or stop them all and start this release on their data");
     }
 }

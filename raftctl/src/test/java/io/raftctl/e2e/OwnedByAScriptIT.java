@@ -42,6 +42,15 @@ class OwnedByAScriptIT extends ScriptedNode {
                 + json.get("needsRestart").toString().replace("\"", "");
     }
 
+    /** Releases before 2.0.0 note no settings in their lock. */
+    @Test
+    void nodeOfAnOldReleaseIsRefusedButCanBeStopped() {
+        succeed(start + "; grep -v ^settings n1/.raftd >note; cat note >n1/.raftd");
+        assertFails(start, 64, "n1 runs an old raftd, and this release needs 2.0.0 or newer");
+        succeed("raftd stop --data n1");
+        succeed(start);
+    }
+
     @Test
     void eachVerbSaysWhatItHasChangedAndWhatNeedsARestart() {
         String file = " --config a.toml";

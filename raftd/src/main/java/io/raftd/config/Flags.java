@@ -133,6 +133,19 @@ public final class Flags {
                 .setAllowSubcommandsAsOptionParameters(true);
     }
 
+    /**
+     * Parses the arguments of a running node. It may be of another release, so unknown options are
+     * skipped. That is the second attempt, because it also skips the other spellings of an option.
+     */
+    public Invocation parseRunning(String[] args) {
+        try {
+            return parse(args);
+        } catch (ExitException unknownOption) {
+            line.setUnmatchedArgumentsAllowed(true);
+            return parse(args);
+        }
+    }
+
     private static CommandSpec spec(String version, Verb verb) {
         CommandSpec spec = CommandSpec.create()
                 .version("raftd " + version)

@@ -7,6 +7,7 @@ import io.raftd.config.Setting;
 import io.raftd.config.SettingValues;
 import io.raftd.config.SettingsInEffect;
 import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.OldestRelease;
 import io.raftd.storage.file.DirectoryLock;
 import io.raftd.text.Advice;
 import java.io.IOException;
@@ -125,11 +126,17 @@ record DirectoryHolder(
         return process == null ? null : NodeCommandLine.of(process);
     }
 
-    /** Returns what to tell the operator if the node is less protected than wanted, or null. */
+    /**
+     * Returns what to tell the operator if the node is less protected than wanted, or too old to
+     * tell. Otherwise returns null.
+     */
     @Nullable
     Advice lacking(Protection wanted) {
         if (state == null) {
             return null;
+        }
+        if (state.settings() == null) {
+            return OldestRelease.refusal(state.id());
         }
         List<String> missing = wanted.missingIn(state.settings().protection());
         return missing.isEmpty() ? null : Protection.notInEffect(state.id(), missing, data);
@@ -138,7 +145,7 @@ record DirectoryHolder(
     /** Returns the wanted settings that only a restart can apply, or null if that is unknown. */
     @Nullable
     List<String> needsRestart(SettingValues wanted) {
-        if (state == null) {
+        if (state == null || state.settings() == null) {
             return null;
         }
         NodeCommandLine node = commandLine();

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
@@ -156,7 +157,9 @@ public final class InitCommands {
 
     /** If the node has noted no state, its settings may have changed. */
     private static boolean hasSameSettings(@Nullable RunState before, @Nullable RunState after) {
-        return before != null && after != null && before.settings().equals(after.settings());
+        return before != null
+                && after != null
+                && Objects.equals(before.settings(), after.settings());
     }
 
     private Outcome hangUp(DirectoryHolder holder, LocalProcess process, String remark)

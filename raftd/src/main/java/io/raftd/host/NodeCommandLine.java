@@ -26,14 +26,14 @@ record NodeCommandLine(
         Map<Setting, String> flags,
         @Nullable Path config,
         boolean detached) {
-    /** Returns null if the process is not raftd, or has options that this release lacks. */
+    /** Returns null if the process is not raftd, or if its options cannot be understood. */
     static @Nullable NodeCommandLine of(LocalProcess process) {
         List<String> arguments = process.nodeArguments();
         if (arguments == null) {
             return null;
         }
         try {
-            Flags.Invocation started = new Flags("").parse(arguments.toArray(String[]::new));
+            Flags.Invocation started = new Flags("").parseRunning(arguments.toArray(String[]::new));
             return new NodeCommandLine(
                     process, started.flags(), started.config(), started.detach());
         } catch (ExitException ofAnotherRelease) {

@@ -1,6 +1,7 @@
 package io.raftd.host;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import io.raftd.config.DaemonConfig;
 import io.raftd.config.SettingsInEffect;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param objections how often a stop has found that the directory lacks data
  * @param loss what the last of those stops has found
  * @param reload the result of the last reload
+ * @param settings null in a note that a release before 2.0.0 has written
  */
 public record RunState(
         Phase phase,
@@ -28,10 +30,10 @@ public record RunState(
         int objections,
         String loss,
         Reload reload,
-        SettingsInEffect settings) {
+        @Nullable SettingsInEffect settings) {
     private static final Pattern NOTE =
             Pattern.compile("(STARTING|READY|STOPPING) +(.+)\n(\\S+) (\\d{1,9}) (.*)"
-                    + "\n(\\d{1,9}) (reloaded|failed) (.*)\nsettings (\\S* \\S* \\S*)\n");
+                    + "\n(\\d{1,9}) (reloaded|failed) (.*)(?:\nsettings (\\S* \\S* \\S*)\n)?");
 
     /** Stands for a line break within the one line that a result has in the lock. */
     private static final String BREAK = "\t";
@@ -86,7 +88,7 @@ public record RunState(
                         Integer.parseInt(parts.group(6)),
                         parts.group(7).equals("failed"),
                         parts.group(8).replace(BREAK, "\n")),
-                SettingsInEffect.parse(parts.group(9)));
+                parts.group(9) == null ? null : SettingsInEffect.parse(parts.group(9)));
     }
 
     /** Returns the state in a later phase. A phase that has passed changes nothing. */
@@ -144,6 +146,6 @@ public record RunState(
         return "%-8s %s".formatted(phase, node) + "\n" + directory + " " + objections + " " + loss
                 + "\n" + reload.count + (reload.failed ? " failed " : " reloaded ")
                 + reload.text.replace("\n", BREAK)
-                + "\nsettings " + settings.line();
+                + "\nsettings " + requireNonNull(settings).line();
     }
 }
