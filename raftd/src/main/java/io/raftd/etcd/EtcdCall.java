@@ -18,6 +18,7 @@ import io.raftd.security.Permissions;
 import io.raftd.server.LocalRequests;
 import io.raftd.watch.WatchFeed;
 
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -36,6 +37,7 @@ record EtcdCall(
         Pool.Account watchMemory,
         RpcCall rpc,
         Consumer<RpcStatus> onError) {
+    private static final long HISTORY_RETRY_MS = 20;
     private static final Request BARRIER =
             Request.newBuilder().setBarrier(Barrier.getDefaultInstance()).build();
 
@@ -87,14 +89,31 @@ record EtcdCall(
 
     /** Runs an action once this node has applied all that is committed now. */
     void whenCurrent(Runnable action) {
+        barrier(BARRIER, false, action);
+    }
+
+    /** Runs an action once this node is current, and has started its history. */
+    void whenWatchable(Runnable action) {
         whenCurrent(BARRIER, false, action);
     }
 
     /**
      * Runs an action once this node's store is recent enough for a read, if the caller may send the
-     * equivalent request. The action then reads the store itself.
+     * equivalent request. The action then reads the store itself. A new or migrating cluster must
+     * first start its history, or the revision of this read could never be read again.
      */
     void whenCurrent(Request equivalent, boolean stale, Runnable action) {
+        barrier(equivalent, stale, () -> {
+            if (backend.keepsHistory()) {
+                action.run();
+            } else if (rpc.isOpen()) {
+                Runnable again = () -> whenCurrent(equivalent, stale, action);
+                backend.loop().schedule(again, HISTORY_RETRY_MS, TimeUnit.MILLISECONDS);
+            }
+        });
+    }
+
+    private void barrier(Request equivalent, boolean stale, Runnable action) {
         backend.router()
                 .barrier(
                         caller,

@@ -82,10 +82,9 @@ final class WatchStream implements RpcListener {
     public void onRequest(Message message) {
         if (backend.keepsHistory()) {
             serve((WatchRequest) message);
-        } else if (call.rpc().isOpen()) {
+        } else {
             call.rpc().pauseInput(true);
-            call.whenCurrent(() -> backend.loop()
-                    .schedule(() -> onRequest(message), PROGRESS_RETRY_MS, TimeUnit.MILLISECONDS));
+            call.whenWatchable(() -> serve((WatchRequest) message));
         }
     }
 

@@ -7,6 +7,9 @@ import com.google.protobuf.ByteString;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
+import io.raftd.etcd.client.GrpcClient;
+import io.raftd.etcd.wire.RangeRequest;
+import io.raftd.etcd.wire.RangeResponse;
 import io.raftd.fixture.DaemonProcess;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.Get;
@@ -37,6 +40,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ExtendWith(StoredPorts.class)
 class StoredClusterIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    private static final String RANGE = "/etcdserverpb.KV/Range";
 
     @TempDir
     Path directory;
@@ -75,8 +80,21 @@ class StoredClusterIT {
         processes.forEach(DaemonProcess::close);
     }
 
+    /** The read waits for the first leader, and so meets the migration of old data. */
+    private void assertFirstRevisionStaysReadable() throws Exception {
+        RangeRequest.Builder range = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("k"));
+        try (GrpcClient etcd =
+                GrpcClient.connect(Endpoint.parse(nodes.getFirst().address()), null, TIMEOUT)) {
+            RangeResponse first = etcd.call(RANGE, range.build(), RangeResponse.parser());
+            range.setRevision(first.getHeader().getRevision());
+            assertThat(etcd.call(RANGE, range.build(), RangeResponse.parser()).getKvsList())
+                    .isEqualTo(first.getKvsList());
+        }
+    }
+
     @Test
-    void clusterServesStoredKeysAndAcceptsWrites() {
+    void clusterServesStoredKeysAndAcceptsWrites() throws Exception {
+        assertFirstRevisionStaysReadable();
         List<Endpoint> endpoints =
                 nodes.stream().map(node -> Endpoint.parse(node.address())).toList();
         try (ClusterClient client =
@@ -90,6 +108,11 @@ class StoredClusterIT {
             ByteString key = ByteString.copyFromUtf8("today");
             Outcome written = client.put(key, key);
             assertThat(written.ok()).as("%s", written).isTrue();
+            // The Java client of 2.0.0 sends this before each watch.
+            Request.Builder enable = Request.newBuilder();
+            enable.getHistoryBuilder().getEnableBuilder();
+            Outcome enabled = client.call(enable.build(), ByteString.EMPTY);
+            assertThat(enabled.ok()).as("%s", enabled).isTrue();
             for (StoredNode node : nodes) {
                 await(node.id() + " has the new key").atMost(TIMEOUT).until(() -> {
                     Outcome read = client.ask(node.id(), get(key));
