@@ -140,8 +140,18 @@ public final class SampleLog {
         return text.getBytes(UTF_8);
     }
 
+    /** Appends a put of another session than the usual one. */
+    public SampleLog putIn(UUID session) {
+        command(session, new Command.Put(bytes("key"), bytes("value")));
+        return this;
+    }
+
     private void command(Command command) {
-        SessionStamp stamp = new SessionStamp(new UUID(1, 2), entries.size(), 1, 0);
+        command(new UUID(1, 2), command);
+    }
+
+    private void command(UUID session, Command command) {
+        SessionStamp stamp = new SessionStamp(session, entries.size(), 1, 0);
         add(COMMAND, CommandCodec.encode(new Proposal(stamp, command)));
     }
 
