@@ -16,6 +16,7 @@ import io.raftd.tls.TlsException;
 import java.io.Closeable;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -29,7 +30,7 @@ final class ClusterKeyReader implements KeyReader, Closeable {
     private final ClusterClient client;
     private final ByteString root;
     private final UiEventQueue answers;
-    private final ExecutorService threads = Background.threads("keys");
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private @Nullable Future<?> listing;
     private @Nullable Future<?> reading;
 

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +49,7 @@ final class DashboardProbe implements Closeable {
     private boolean polled;
 
     DashboardProbe(Globals globals) {
-        this(globals, Background.threads("probe"));
+        this(globals, Executors.newVirtualThreadPerTaskExecutor());
     }
 
     DashboardProbe(Globals globals, ExecutorService threads) {

@@ -77,7 +77,7 @@ final class BundleCollector implements Closeable {
     private final Duration patience;
 
     private final ClusterProbe probe;
-    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<String, Future<?>> parts = new LinkedHashMap<>();
     private final Map<String, String> files = new ConcurrentHashMap<>();
     private final List<String> missing = new CopyOnWriteArrayList<>();

@@ -21,6 +21,6 @@ public final class ProgressBar {
         if (done >= total) {
             return 100;
         }
-        return (int) Math.min(99, Math.max(0, 100.0 * done / total));
+        return (int) Math.clamp(100.0 * done / total, 0, 99);
     }
 }

@@ -20,7 +20,6 @@ import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Proposal;
-import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.RestoreStep.Batch;
 import io.raftd.kv.command.RestoreStep.Commit;
 import io.raftd.kv.command.RestoreStep.Lease;
@@ -60,8 +59,7 @@ class ImportTest {
     void raiseLevel() {
         store.apply(log.entry(
                 EntryType.CONFIGURATION,
-                ConfigurationCodec.encode(
-                        Configuration.of(List.of()).atLevel(RestoreStep.IMPORT_LEVEL))));
+                ConfigurationCodec.encode(Configuration.of(List.of()).atLevel(4))));
     }
 
     private CommandResult apply(Command command) {

@@ -180,7 +180,7 @@ final class LeaseKeeper implements ClusterCalls.Resource {
     }
 
     static Duration clamp(Duration time, long minMs, long maxMs) {
-        return Duration.ofMillis(Math.max(minMs, Math.min(maxMs, time.toMillis())));
+        return Duration.ofMillis(Math.clamp(time.toMillis(), minMs, maxMs));
     }
 
     /** Gives up the lease, and revokes it in the background. */

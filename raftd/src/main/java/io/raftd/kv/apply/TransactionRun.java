@@ -157,12 +157,13 @@ public final class TransactionRun implements ResumableTask<CommandResult> {
     private void choose(Transaction transaction, int failed) {
         choices.add(failed);
         forEach(branch(transaction, failed).iterator(), op -> {
-            if (op instanceof Transaction nested) {
-                plan(nested, 0);
-            } else if (op instanceof Put put && badPut == null) {
-                badPut = check(put);
-            } else if (op instanceof Range range && badRange == null) {
-                badRange = keys.check(range.revision(), keys.oldestRevision());
+            switch (op) {
+                case Transaction nested -> plan(nested, 0);
+                case Put put when badPut == null -> badPut = check(put);
+                case Range range
+                when badRange == null ->
+                    badRange = keys.check(range.revision(), keys.oldestRevision());
+                case Put _, Range _, Delete _ -> {}
             }
             return 0;
         });
@@ -193,18 +194,17 @@ public final class TransactionRun implements ResumableTask<CommandResult> {
         then(() -> done.accept(new TransactionResult(
                 new Executed(keys.revision(), failed, deleted - deletedBefore), results)));
         forEach(branch.iterator(), op -> {
-            if (op instanceof Put put) {
-                return put(put, results);
-            }
-            if (op instanceof Delete delete) {
-                delete(delete, results);
-            } else if (op instanceof Range range) {
-                read(range, results);
-            } else {
-                execute(
-                        (Transaction) op,
-                        nested -> results.add(
-                                new OpResult(keys.revision(), List.of(), 0, false, nested)));
+            switch (op) {
+                case Put put -> {
+                    return put(put, results);
+                }
+                case Delete delete -> delete(delete, results);
+                case Range range -> read(range, results);
+                case Transaction inner ->
+                    execute(
+                            inner,
+                            nested -> results.add(
+                                    new OpResult(keys.revision(), List.of(), 0, false, nested)));
             }
             return 0;
         });

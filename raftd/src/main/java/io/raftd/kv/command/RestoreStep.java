@@ -34,8 +34,6 @@ public sealed interface RestoreStep extends Command {
      */
     int BATCH_BYTES = 256 << 10;
 
-    int IMPORT_LEVEL = 4;
-
     /** The highest revision that a client may set. It leaves space for all later writes. */
     long MAX_REVISION = 1L << 62;
 
