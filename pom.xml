@@ -64,9 +64,9 @@
     <process.jvm.compilers>${test.jvm.compilers}</process.jvm.compilers>
     <!-- A module's choice for the suite "slow" and for -Dtest. The long proofs get all compilers. -->
     <module.compilers/>
-    <!-- A daemon of a test runs for only seconds. These flags save a quarter of its CPU time: it has no optimizing
-         compiler, compiles nothing in advance, and does not relocate its start-up cache. -->
-    <test.daemon.flags>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:ArchiveRelocationMode=0</test.daemon.flags>
+    <!-- A daemon of a test runs for only seconds. These flags save a third of its CPU time: it has no optimizing
+         compiler, compiles only hot code and nothing in advance, and does not relocate its start-up cache. -->
+    <test.daemon.flags>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:ArchiveRelocationMode=0</test.daemon.flags>
     <!-- A test that hangs fails with a stack trace. -->
     <test.timeout>5m</test.timeout>
     <!-- Whether the tests with the tag "sampled" try only some of their cases. -->
