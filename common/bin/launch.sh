@@ -231,7 +231,7 @@ size_heap() {
         fitting=$(((limit / sharers - 96) * 3 / 4))
         if [ -n "$owned" ] || [ "$fitting" -lt "$mib" ]; then mib=$fitting; fi
     fi
-    # From 32 GiB on, every reference would take twice the room.
+    # From 32 GiB on, every reference would take twice the space.
     mib=$((mib < 64 ? 64 : mib > 31744 ? 31744 : mib))
     heap_size=${mib}m
     heap="$heap -Xmx$heap_size"

@@ -61,7 +61,7 @@ final class ArchiveCheck implements Rule {
         return Finding.of(
                         FindingCode.REACH_SHORT,
                         cramped.stream().map(Answer::name).toList(),
-                        "no node's archive has the room to reach back "
+                        "no node's archive has the space to reach back "
                                 + Phrases.duration(best.getWantedMs()),
                         Step.run("snapshot", "list"))
                 .first(Step.of((best.getDiskLimits()

@@ -52,7 +52,8 @@ class ArchiveCheckTest {
         reaches("n3", 1, false);
         Finding finding = fixture.finding(FindingCode.REACH_SHORT);
         assertThat(finding.nodes()).containsExactly("n2", "n1");
-        assertThat(finding.message()).isEqualTo("no node's archive has the room to reach back 24h");
+        assertThat(finding.message())
+                .isEqualTo("no node's archive has the space to reach back 24h");
         assertThat(String.join("\n", Steps.labelled(finding.steps())))
                 .contains("n2 reaches back 5h now", "may have 1 GiB", "free disk space on n2");
     }

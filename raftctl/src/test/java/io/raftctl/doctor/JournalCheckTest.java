@@ -21,10 +21,10 @@ class JournalCheckTest {
                 59 * MINUTE_MS,
                 7,
                 "storage_fault",
-                Map.of("kind", "no_space", "message", "the disk has no room"));
+                Map.of("kind", "no_space", "message", "the disk has no space"));
         assertThat(fixture.codes()).containsExactly(FindingCode.STORAGE_FAULT);
         Finding finding = fixture.finding(FindingCode.STORAGE_FAULT);
-        assertThat(finding.message()).endsWith("ago: the disk has no room");
+        assertThat(finding.message()).endsWith("ago: the disk has no space");
         assertThat(finding.evidence())
                 .containsEntry("kind", "no_space")
                 .containsEntry("ageMs", 59 * MINUTE_MS);

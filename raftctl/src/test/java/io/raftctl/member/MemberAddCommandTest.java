@@ -371,8 +371,8 @@ class MemberAddCommandTest {
         assertThat(json.get("dryRun").getAsBoolean()).isTrue();
         cluster.on(
                 OpCase.CHANGE_MEMBERS,
-                (node, request, body) -> Answer.failed(ErrorCode.REFUSED, "no room"));
-        refused(add("--dry-run"), 6, "no room");
+                (node, request, body) -> Answer.failed(ErrorCode.REFUSED, "no space"));
+        refused(add("--dry-run"), 6, "no space");
     }
 
     @Test

@@ -85,9 +85,9 @@ class SickNodeBackupTest {
 
     @Test
     void aFullDiskIsPassedOverUnlessTheUserHasNamedTheNode() {
-        n2AnswersTakeWith(Answer.failed(ErrorCode.NO_SPACE, "no room for a snapshot"));
+        n2AnswersTakeWith(Answer.failed(ErrorCode.NO_SPACE, "no space for a snapshot"));
         assertThat(save("~ --node n2").exit()).isEqualTo(1);
-        assertThat(saved("~")).contains("n2: no room for a snapshot; trying n3");
+        assertThat(saved("~")).contains("n2: no space for a snapshot; trying n3");
         assertThat(save("-").bytes()).isEqualTo(SAMPLE.bytes());
     }
 

@@ -12,7 +12,7 @@ import io.raftd.protocol.wire.AdviceInfo;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.text.Advice;
 import io.raftd.transport.wire.Application;
-import io.raftd.transport.wire.Birth;
+import io.raftd.transport.wire.BootstrapHeader;
 import io.raftd.transport.wire.Referral;
 
 import java.util.List;
@@ -27,8 +27,8 @@ final class AutopilotCodec {
 
     private AutopilotCodec() {}
 
-    static Birth encode(BootstrapMessage.OfAutopilot message) {
-        Birth.Builder wire = Birth.newBuilder();
+    static BootstrapHeader encode(BootstrapMessage.OfAutopilot message) {
+        BootstrapHeader.Builder wire = BootstrapHeader.newBuilder();
         switch (message) {
             case BootstrapMessage.Application a ->
                 wire.getApplicationBuilder()

@@ -9,8 +9,8 @@ import io.raftd.protocol.Uuids;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.transport.wire.Admitted;
-import io.raftd.transport.wire.Birth;
-import io.raftd.transport.wire.Born;
+import io.raftd.transport.wire.BootstrapHeader;
+import io.raftd.transport.wire.Bootstrapped;
 import io.raftd.transport.wire.Greeting;
 import io.raftd.transport.wire.Replica;
 import java.util.ArrayList;
@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts bootstrap messages to and from frames of kind BOOTSTRAP. These messages help a node that
- * has no data to form or join a cluster. A frame's header is the protobuf message {@link Birth}.
- * The frame's body is either empty or holds the cluster's first log entry.
+ * has no data to form or join a cluster. A frame's header is the protobuf message
+ * {@link BootstrapHeader}. The frame's body is either empty or holds the cluster's first log entry.
  */
 final class BootstrapCodec {
     private BootstrapCodec() {}
@@ -30,19 +30,20 @@ final class BootstrapCodec {
         return switch (message) {
             case BootstrapMessage.OfAutopilot m -> frame(AutopilotCodec.encode(m), Frame.EMPTY);
             case BootstrapMessage.Greeting m ->
-                frame(Birth.newBuilder().setGreeting(toWire(m)).build(), Frame.EMPTY);
+                frame(BootstrapHeader.newBuilder().setGreeting(toWire(m)).build(), Frame.EMPTY);
             case BootstrapMessage.Bootstrapped m -> {
                 Entry genesis = m.genesis();
                 byte[] body = new byte[genesis.length()];
                 System.arraycopy(genesis.buffer(), genesis.offset(), body, 0, body.length);
-                Born.Builder wire = Born.newBuilder().setCluster(Uuids.bytes(m.cluster()));
-                yield frame(Birth.newBuilder().setBorn(wire).build(), body);
+                Bootstrapped.Builder wire =
+                        Bootstrapped.newBuilder().setCluster(Uuids.bytes(m.cluster()));
+                yield frame(BootstrapHeader.newBuilder().setBootstrapped(wire).build(), body);
             }
             case BootstrapMessage.Admitted m -> {
                 Admitted.Builder wire = Admitted.newBuilder()
                         .setCluster(Uuids.bytes(m.cluster()))
                         .setAdmitted(ReplicaIdCodec.wire(m.admitted()));
-                yield frame(Birth.newBuilder().setAdmitted(wire).build(), Frame.EMPTY);
+                yield frame(BootstrapHeader.newBuilder().setAdmitted(wire).build(), Frame.EMPTY);
             }
         };
     }
@@ -60,7 +61,7 @@ final class BootstrapCodec {
         return wire;
     }
 
-    private static Frame frame(Birth header, byte[] body) {
+    private static Frame frame(BootstrapHeader header, byte[] body) {
         return Frame.of(FrameKind.BOOTSTRAP, 0, header.toByteArray(), body);
     }
 
@@ -69,10 +70,11 @@ final class BootstrapCodec {
      */
     static BootstrapMessage decode(Frame frame, ReplicaId from, String address) {
         try {
-            Birth wire = Birth.parseFrom(frame.header());
+            BootstrapHeader wire = BootstrapHeader.parseFrom(frame.header());
             return switch (wire.getKindCase()) {
                 case GREETING -> greeting(wire.getGreeting(), from, address);
-                case BORN -> bootstrapped(wire.getBorn(), frame.body(), from, address);
+                case BOOTSTRAPPED ->
+                    bootstrapped(wire.getBootstrapped(), frame.body(), from, address);
                 case ADMITTED -> admitted(wire.getAdmitted(), from, address);
                 case APPLICATION -> AutopilotCodec.decode(wire.getApplication(), from, address);
                 case REFERRAL -> AutopilotCodec.decode(wire.getReferral(), from, address);
@@ -111,7 +113,7 @@ final class BootstrapCodec {
     }
 
     private static BootstrapMessage bootstrapped(
-            Born wire, byte[] body, ReplicaId from, String address) {
+            Bootstrapped wire, byte[] body, ReplicaId from, String address) {
         UUID cluster = Uuids.uuid(wire.getCluster());
         Entry genesis = RecordCodec.at(body, 0);
         if (genesis.length() != body.length) {

@@ -48,7 +48,7 @@ class MemoryPlanTest {
         MemoryPlan plan = new MemoryPlan(heap, 2 * new MemoryPlan(heap).state());
         assertThat(allButTheStore(plan) + plan.stored()).isLessThanOrEqualTo(heap);
         assertThat(plan.ceiling()).isBetween(plan.stored() + plan.stored() / 16, heap);
-        assertThat(plan.requests()).as("room for the restore's batches").isGreaterThan(MIB);
+        assertThat(plan.requests()).as("space for the restore's batches").isGreaterThan(MIB);
     }
 
     @ParameterizedTest

@@ -58,7 +58,7 @@ class StateLimitScenarioTest {
         before = keys;
         assertThat(fill()).isEqualTo(Reason.STATE_FULL);
         assertThat(keys)
-                .as("the deletions make room for about as many new keys")
+                .as("the deletions make space for about as many new keys")
                 .isBetween(before + 9, before + 13);
     }
 }

@@ -101,7 +101,7 @@ class FullDiskTest {
         d.files.space().limit(d.files.used() + 3000);
         d.append(2, 5_000);
         assertThat(d.storage().isFull())
-                .as("the disk does not count as full while the active segment has room")
+                .as("the disk does not count as full while the active segment has space")
                 .isFalse();
         d.append(1, 5_000);
         assertThat(d.files.list("log")).hasSize(1);

@@ -200,7 +200,7 @@ class SnapshotStagingTest extends SnapshotFixture {
         byte[] bytes = taken.bytes();
         d.files.space().limit(d.files.used() + bytes.length + 10);
         assertThatThrownBy(() -> snapshots.stage(taken.snapshot(), 0, Arrays.copyOf(bytes, 10)))
-                .as("the whole snapshot would leave the log no room")
+                .as("the whole snapshot would leave the log no space")
                 .isInstanceOf(NoSpaceException.class);
         assertThat(names()).isEmpty();
         d.files.space().limit(Long.MAX_VALUE);

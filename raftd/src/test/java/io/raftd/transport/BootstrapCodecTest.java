@@ -12,7 +12,7 @@ import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.Uuids;
 import io.raftd.raft.model.Entry;
 import io.raftd.text.Advice;
-import io.raftd.transport.wire.Birth;
+import io.raftd.transport.wire.BootstrapHeader;
 import io.raftd.transport.wire.Replica;
 import java.util.Arrays;
 import java.util.Collections;
@@ -70,18 +70,18 @@ class BootstrapCodecTest {
 
     @Test
     void badIdsNamesAndBodiesAreRefused() {
-        Birth.Builder shortId = Birth.newBuilder();
+        BootstrapHeader.Builder shortId = BootstrapHeader.newBuilder();
         shortId.getGreetingBuilder().setCluster(ByteString.copyFrom(new byte[15]));
         assertBad(frame(shortId, Frame.EMPTY), "id of 15 bytes");
-        Birth.Builder badName = Birth.newBuilder();
+        BootstrapHeader.Builder badName = BootstrapHeader.newBuilder();
         badName.getGreetingBuilder()
                 .addHeard(Replica.newBuilder()
                         .setNode("no space")
                         .setDisk(ByteString.copyFrom(new byte[16])));
         assertBad(frame(badName, Frame.EMPTY), "no space");
-        assertBad(frame(Birth.newBuilder(), Frame.EMPTY), "not known to this version");
-        Birth.Builder bootstrapped = Birth.newBuilder();
-        bootstrapped.getBornBuilder().setCluster(Uuids.bytes(SampleMessages.CLUSTER));
+        assertBad(frame(BootstrapHeader.newBuilder(), Frame.EMPTY), "not known to this version");
+        BootstrapHeader.Builder bootstrapped = BootstrapHeader.newBuilder();
+        bootstrapped.getBootstrappedBuilder().setCluster(Uuids.bytes(SampleMessages.CLUSTER));
         assertBad(frame(bootstrapped, Frame.EMPTY), "cut off");
         Entry genesis = SampleMessages.genesis();
         assertBad(
@@ -89,7 +89,7 @@ class BootstrapCodecTest {
                 "more than one entry");
     }
 
-    private static Frame frame(Birth.Builder header, byte[] body) {
+    private static Frame frame(BootstrapHeader.Builder header, byte[] body) {
         return Frame.of(FrameKind.BOOTSTRAP, 0, header.build().toByteArray(), body);
     }
 

@@ -137,7 +137,7 @@ final class ElectionCause {
                 Words.after(
                         former
                                 + (followsAFailedTransfer()
-                                        ? "'s handover failed" + motive(rival())
+                                        ? "'s transfer failed" + motive(rival())
                                         : " saw a newer term on " + rival()),
                         "");
             case UNKNOWN -> new Words("unknown", "for an unknown reason");

@@ -44,7 +44,7 @@ class LeaderChangeTest {
                 .campaigns("n3", 3, false)
                 .vote("n1", "n3", 3, null)
                 .wins("n3", 3, 2, "n1", "n3");
-        assertThat(rows()).last().asString().startsWith("n3, n1's handover failed (disk stalled),");
+        assertThat(rows()).last().asString().startsWith("n3, n1's transfer failed (disk stalled),");
     }
 
     @Test

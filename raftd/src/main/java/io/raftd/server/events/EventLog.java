@@ -53,7 +53,7 @@ public final class EventLog implements Consumer<Event> {
                                         : "handing leadership over");
             case Event.LeadershipTransferFailed e ->
                 line.addKeyValue("target", e.target())
-                        .log("handover failed; this node still leads");
+                        .log("leadership transfer failed; this node still leads");
             case Event.LogTruncated e ->
                 line.addKeyValue("from", e.from())
                         .addKeyValue("to", e.to())
