@@ -130,7 +130,7 @@ final class BulkVerbs {
         trials.raftctl("kv history " + keys.key(keys.count() - 1), lists(1, "delete"));
         trials.raftctl("snapshot save b.snap --before " + index, says(allKeys));
         compareBackups();
-        trials.raftctl("undo " + index + " --yes", allStored);
+        trials.raftctl("undo --index " + index + " --yes", allStored);
 
         // Without the history, an undo replays the log.
         delete("app/0/", keys.tenth());
@@ -140,7 +140,7 @@ final class BulkVerbs {
                 run -> assertThat(cluster.inside("kv", "get", keys.key(0), "--at", "" + revision)
                                 .exit())
                         .isEqualTo(7));
-        trials.raftctl("undo " + index + " --yes", allStored);
+        trials.raftctl("undo --index " + index + " --yes", allStored);
 
         delete("app/0/", keys.tenth());
         trials.raftctl(

@@ -62,7 +62,7 @@ class RollingUpgradeIT {
             }
             String since = mistake + ".." + daemons.status().get("commitIndex").getAsLong();
             daemons.look("undo", since, "--by", "127.0.0.1", "--dry-run");
-            daemons.look("undo", mistake, "--yes");
+            daemons.look("undo", "--index", mistake, "--yes");
             Collections.rotate(order, 1);
             for (String id : order) {
                 restart(daemons.get(id), Release.LAST);
