@@ -412,7 +412,8 @@ find_archive() {
 # Somebody waits for this build, so it leaves out the client's jar and the daemon's archive.
 run_maven() {
     say "nothing is built yet: building now; the log is $target/build.log"
-    (cd "$root" &&
+    # A person waits for this build, and the optimizing compiler shortens it on a second core.
+    (cd "$root" && export MAVEN_OPTS="-XX:TieredStopAtLevel=4 $less_inlining ${MAVEN_OPTS-}" &&
         JAVA_HOME=$java_home $build_command -pl raftctl -am -DskipTraining=raftd </dev/null 2>&1) |
         tee "$target/build.log" |
         while read -r level verb name version step rest; do
