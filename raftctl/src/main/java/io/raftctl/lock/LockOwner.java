@@ -8,8 +8,6 @@ import io.raftctl.output.Text;
 import io.raftctl.process.Host;
 import io.raftd.client.api.Bytes;
 import java.io.File;
-import java.time.DateTimeException;
-import java.time.Instant;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -59,17 +57,12 @@ public record LockOwner(
     }
 
     static LockOwner read(JsonFields json) {
-        String since = json.stringOrNull("since");
-        try {
-            return new LockOwner(
-                    json.stringOrNull("user"),
-                    json.stringOrNull("host"),
-                    json.numberOrNull("pid"),
-                    json.stringOrNull("command"),
-                    since == null ? null : Instant.parse(since).toEpochMilli());
-        } catch (DateTimeException | ArithmeticException e) {
-            throw new IllegalArgumentException("field 'since' is not a time", e);
-        }
+        return new LockOwner(
+                json.stringOrNull("user"),
+                json.stringOrNull("host"),
+                json.numberOrNull("pid"),
+                json.stringOrNull("command"),
+                json.isNull("since") ? null : json.timeMs("since"));
     }
 
     void write(Json json) {

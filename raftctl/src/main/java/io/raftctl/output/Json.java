@@ -133,6 +133,15 @@ public final class Json {
         });
     }
 
+    /** Writes each component of a record as a field, for {@link JsonFields#as}. */
+    public Json fields(Record value) {
+        JsonRecords.write(value)
+                .asMap()
+                .forEach((name, field) ->
+                        write(() -> writer.name(name).jsonValue(field.toString())));
+        return this;
+    }
+
     public Json nothing(String name) {
         return write(() -> writer.name(name).nullValue());
     }

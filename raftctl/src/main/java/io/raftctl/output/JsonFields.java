@@ -6,6 +6,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class JsonFields {
     private final JsonObject object;
 
-    private JsonFields(JsonObject object) {
+    JsonFields(JsonObject object) {
         this.object = object;
     }
 
@@ -31,6 +33,14 @@ public final class JsonFields {
         } catch (JsonParseException | IllegalStateException e) {
             throw new IllegalArgumentException("not a JSON object", e);
         }
+    }
+
+    /**
+     * Binds the fields to the components of a record. Every component must have its field, and only
+     * a nullable one may be null. Other fields are ignored.
+     */
+    public <T extends Record> T as(Class<T> type) {
+        return JsonRecords.read(object, type);
     }
 
     public Set<String> names() {
@@ -70,6 +80,16 @@ public final class JsonFields {
         return isNull(name) ? null : number(name);
     }
 
+    /** Returns a time that {@link Json#time} has written, in milliseconds since the epoch. */
+    public long timeMs(String name) {
+        try {
+            return Instant.parse(string(name)).toEpochMilli();
+        } catch (DateTimeException | ArithmeticException e) {
+            throw new IllegalArgumentException(
+                    "field '" + name + "' is not a time: '" + string(name) + "'", e);
+        }
+    }
+
     public boolean bool(String name) {
         JsonPrimitive value = primitive(present(name), name);
         if (!value.isBoolean()) {
@@ -87,19 +107,11 @@ public final class JsonFields {
         return new JsonFields(object(present(name), name));
     }
 
-    public @Nullable JsonFields memberOrNull(String name) {
-        return isNull(name) ? null : member(name);
-    }
-
     /** Returns the elements of an array of objects. */
     public List<JsonFields> objects(String name) {
         List<JsonFields> all = new ArrayList<>();
         array(name).forEach(item -> all.add(new JsonFields(object(item, name))));
         return all;
-    }
-
-    public @Nullable List<JsonFields> objectsOrNull(String name) {
-        return isNull(name) ? null : objects(name);
     }
 
     /** Returns the elements of an array of strings. */
@@ -147,7 +159,7 @@ public final class JsonFields {
         return value;
     }
 
-    private boolean isNull(String name) {
+    public boolean isNull(String name) {
         return present(name).isJsonNull();
     }
 

@@ -4,12 +4,10 @@ import io.raftctl.offline.StartAdvice;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
+import io.raftctl.recover.PlanFile.SurveyedNode;
 import io.raftctl.recover.RecoverApply.Action;
-import io.raftctl.recover.RecoverApply.SurveyedNode;
 import io.raftctl.recover.Survivor.MemberInfo;
-import io.raftctl.recover.Survivor.Position;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,9 +17,6 @@ import java.util.Locale;
  * output shows what happens to one data directory and what the operator must do next.
  */
 record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) implements Document {
-    private Position last() {
-        return plan.instructions().chosen().last();
-    }
 
     private boolean createsCluster() {
         return recovery.action() == Action.FOUND || recovery.action() == Action.FINISH;
@@ -35,16 +30,17 @@ record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) imple
 
     /** Returns the lines to show before the user is asked to confirm. */
     List<String> consequences() {
-        SurveyedNode chosen = plan.instructions().chosen();
+        SurveyedNode chosen = plan.chosenSurvivor();
         List<String> lines = new ArrayList<>();
         lines.add(recovery.node()
                 + (createsCluster()
-                        ? " starts a new cluster alone, with its log up to index " + last().index()
-                        : " needs an empty directory to join the new cluster of " + chosen.node()));
+                        ? " starts a new cluster alone, with its log up to index "
+                                + chosen.lastIndex()
+                        : " needs an empty directory to join the new cluster of " + chosen.id()));
         lines.add("Its old data moves to " + recovery.backup() + "; nothing is deleted");
         if (createsCluster() && chosen.damaged() && plan.mayHaveLost()) {
-            lines.add(chosen.node() + " is damaged: acknowledged writes after index "
-                    + last().index() + " may be lost");
+            lines.add(chosen.id() + " is damaged: acknowledged writes after index "
+                    + chosen.lastIndex() + " may be lost");
         }
         return lines;
     }
@@ -56,7 +52,7 @@ record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) imple
         } else if (dryRun) {
             consequences().forEach(page::line);
         } else if (createsCluster()) {
-            page.line("Created cluster " + plan.instructions().cluster().substring(0, 8));
+            page.line("Created cluster " + plan.clusterId().substring(0, 8));
             page.next(advice().withReminder(startSteps()));
         } else {
             page.line("Moved the old data of " + recovery.node() + " to " + recovery.backup());
@@ -65,7 +61,7 @@ record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) imple
     }
 
     private StartAdvice advice() {
-        return new StartAdvice(plan.instructions().address());
+        return new StartAdvice(plan.chosen().address());
     }
 
     /**
@@ -113,11 +109,11 @@ record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) imple
         json.put("action", recovery.action().name().toLowerCase(Locale.ROOT))
                 .change(dryRun, recovery.action() != Action.NOTHING)
                 .put("node", recovery.node())
-                .put("clusterId", plan.instructions().cluster())
+                .put("clusterId", plan.clusterId())
                 .put("dataDir", recovery.directory().toString())
                 .put("movedTo", recovery.backup().toString())
-                .put("index", last().index())
-                .put("term", last().term())
+                .put("index", plan.chosenSurvivor().lastIndex())
+                .put("term", plan.chosenSurvivor().lastTerm())
                 .strings("next", recovery.action() == Action.NOTHING ? List.of() : next());
     }
 }

@@ -8,12 +8,11 @@ import io.raftd.files.Sha256;
 import io.raftd.files.TextFile;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.InvalidInputException;
-
 import java.io.IOException;
+import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -32,25 +31,26 @@ final class ChecksummedJson {
      * The keys of each kind of object in surveys and plans, in the order in which raftctl writes
      * them.
      */
-    private static final List<List<String>> KEY_ORDERS = Stream.of(
-                    "schema kind clusterId parent node diskId address dataDir removed rebuilding"
-                            + " term votedFor firstIndex lastIndex lastTerm lastTime"
-                            + " snapshotIndex snapshotTerm snapshotTime configIndex joint"
-                            + " voters learners oldVoters damaged damage",
-                    "schema kind clusterId parent chosen survivors configIndex halves missing"
-                            + " others mayHaveLost",
-                    "id diskId dataDir lastIndex lastTerm lastTime snapshotIndex voter state",
-                    "id address diskId",
-                    "clusterId index term",
-                    "voters needed sound")
-            .map(keys -> List.of(keys.split(" ")))
-            .toList();
+    private static final List<List<String>> KEY_ORDERS = List.of(
+            keys(Survivor.class, "schema", "kind"),
+            keys(PlanFile.class, "schema", "kind"),
+            keys(PlanFile.SurveyedNode.class),
+            keys(PlanFile.Half.class),
+            keys(Survivor.MemberInfo.class),
+            keys(Survivor.Parent.class));
 
     private ChecksummedJson() {}
 
+    private static List<String> keys(Class<? extends Record> type, String... header) {
+        return Stream.concat(
+                        Stream.of(header),
+                        Stream.of(type.getRecordComponents()).map(RecordComponent::getName))
+                .toList();
+    }
+
     /** Returns the document and its checksum as one line. */
-    static String encode(String kind, Consumer<Json> members) {
-        String whole = Json.object(json -> members.accept(json.put("kind", kind)));
+    static String encode(String kind, Record content) {
+        String whole = Json.object(json -> json.put("kind", kind).fields(content));
         String open = whole.substring(0, whole.length() - 1);
         return open + ",\"checksum\":\"" + checksum(JsonFields.of(whole)) + "\"}\n";
     }

@@ -27,12 +27,12 @@ record PlanDocument(RecoveryPlan plan, String cluster, Path file) implements Doc
                 List.of(
                         Column.of("NODE", Survivor::node),
                         Column.of("STATE", RecoveryPlan::state),
-                        Column.of("LAST-INDEX", s -> s.last().index()),
-                        Column.of("TERM", s -> s.last().term()),
+                        Column.of("LAST-INDEX", Survivor::lastIndex),
+                        Column.of("TERM", Survivor::lastTerm),
                         Column.of("LAST-ENTRY", PlanDocument::time),
-                        Column.wide("SNAPSHOT", s -> s.log().snapshotIndex()),
+                        Column.wide("SNAPSHOT", Survivor::snapshotIndex),
                         Column.wide("VOTER", s -> plan.isVoter(s) ? "yes" : "no"),
-                        Column.<Survivor>wide("DISK", s -> s.replica().disk()),
+                        Column.<Survivor>wide("DISK", Survivor::diskId),
                         Column.<Survivor>wide("DATA-DIR", Survivor::dataDir)),
                 plan.ranked().stream()
                         .sorted(Comparator.comparing(Survivor::node))
@@ -40,16 +40,16 @@ record PlanDocument(RecoveryPlan plan, String cluster, Path file) implements Doc
         Survivor chosen = plan.chosen();
         page.line("");
         page.line(plan.arithmetic() + missing());
-        page.line("Kept      everything on " + chosen.node() + " up to index "
-                + chosen.last().index() + " (" + time(chosen) + "), acknowledged or not");
+        page.line("Kept      everything on " + chosen.node() + " up to index " + chosen.lastIndex()
+                + " (" + time(chosen) + "), acknowledged or not");
         lost(page);
         next(page);
     }
 
     private static @Nullable String time(Survivor survivor) {
-        return survivor.last().index() == 0
+        return survivor.lastTime() == null
                 ? null
-                : Text.clock(survivor.last().timeMs(), System.currentTimeMillis());
+                : Text.clock(survivor.lastTime().toEpochMilli(), System.currentTimeMillis());
     }
 
     private static List<String> ids(List<MemberInfo> members) {
@@ -90,8 +90,8 @@ record PlanDocument(RecoveryPlan plan, String cluster, Path file) implements Doc
                             : chosen + " may lack entries that it once acknowledged");
         }
         for (Survivor ahead : plan.ahead()) {
-            reasons.add(ahead.node() + " reaches index " + ahead.last().index() + " in term "
-                    + ahead.last().term() + ", but is not a member");
+            reasons.add(ahead.node() + " reaches index " + ahead.lastIndex() + " in term "
+                    + ahead.lastTerm() + ", but is not a member");
         }
         reasons.addAll(plan.chosen().damage());
         page.line(
@@ -127,7 +127,6 @@ record PlanDocument(RecoveryPlan plan, String cluster, Path file) implements Doc
 
     @Override
     public void json(Json json) {
-        json.put("file", file.toString());
-        PlanFile.fields(json, plan, cluster);
+        json.put("file", file.toString()).fields(PlanFile.of(plan, cluster));
     }
 }

@@ -1,98 +1,113 @@
 package io.raftctl.recover;
 
 import io.raftctl.offline.InputFile;
-import io.raftctl.output.Json;
-import io.raftctl.output.JsonFields;
-import io.raftctl.recover.RecoverApply.Instructions;
-import io.raftctl.recover.RecoverApply.SurveyedNode;
 import io.raftctl.recover.Survivor.MemberInfo;
 import io.raftctl.recover.Survivor.Parent;
-import io.raftctl.recover.Survivor.Position;
-
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The plan for recovering from a loss of quorum. {@code raftctl recover plan} writes this file, and
- * {@code raftctl recover apply} reads it. The plan chooses the surviving node from which a new
- * cluster starts.
+ * {@code raftctl recover apply} reads it on each host. The components are the keys of the file, so
+ * their names and their order must not change.
  *
+ * @param clusterId the id of the new cluster
+ * @param parent the cluster that has lost its quorum
+ * @param chosen the only voter of the new cluster
  * @param others all members of the old cluster except the chosen node
  * @param mayHaveLost whether acknowledged writes may be lost
  */
-record PlanFile(Instructions instructions, List<MemberInfo> others, boolean mayHaveLost) {
+record PlanFile(
+        String clusterId,
+        Parent parent,
+        MemberInfo chosen,
+        List<SurveyedNode> survivors,
+        long configIndex,
+        List<Half> halves,
+        List<MemberInfo> missing,
+        List<MemberInfo> others,
+        boolean mayHaveLost) {
     private static final String KIND = "plan";
 
-    /** Returns the text of the file. {@code cluster} is the id of the new cluster. */
-    static String of(RecoveryPlan plan, String cluster) {
-        return ChecksummedJson.encode(KIND, json -> fields(json, plan, cluster));
+    /**
+     * A {@link Survivor} at the time of its survey.
+     *
+     * @param state its {@link RecoveryPlan#state}, but "sound" for an intact one
+     */
+    record SurveyedNode(
+            String id,
+            String diskId,
+            String dataDir,
+            long lastIndex,
+            long lastTerm,
+            @Nullable Instant lastTime,
+            @Nullable Long snapshotIndex,
+            boolean voter,
+            String state) {
+        private static SurveyedNode of(Survivor survivor, boolean voter) {
+            String state = RecoveryPlan.state(survivor);
+            return new SurveyedNode(
+                    survivor.node(),
+                    survivor.diskId(),
+                    survivor.dataDir(),
+                    survivor.lastIndex(),
+                    survivor.lastTerm(),
+                    survivor.lastTime(),
+                    survivor.snapshotIndex(),
+                    voter,
+                    state.equals(RecoveryPlan.INTACT) ? "sound" : state);
+        }
+
+        boolean damaged() {
+            return state.equals(RecoveryPlan.DAMAGED);
+        }
     }
 
-    /** Writes all JSON fields of a plan except its kind and checksum. */
-    static void fields(Json json, RecoveryPlan plan, String cluster) {
+    /** The size of a voter set, its majority, and the number of its intact survivors. */
+    record Half(long voters, long needed, long sound) {}
+
+    static PlanFile of(RecoveryPlan plan, String clusterId) {
         Survivor chosen = plan.chosen();
-        MemberInfo member = Objects.requireNonNull(chosen.member());
-        json.put("clusterId", cluster);
-        Position last = chosen.last();
-        SurveyFile.parent(json, new Parent(chosen.replica().cluster(), last.index(), last.term()));
-        json.object("chosen", () -> SurveyFile.member(json, member))
-                .array("survivors", plan.ranked(), (entry, s) -> survivor(entry, plan, s))
-                .put("configIndex", chosen.membership().index())
-                .array(
-                        "halves",
-                        plan.halves(),
-                        (entry, half) -> entry.put("voters", half.voters())
-                                .put("needed", half.needed())
-                                .put("sound", half.intact()))
-                .array("missing", plan.missing(), SurveyFile::member)
-                .array("others", plan.others(), SurveyFile::member)
-                .put("mayHaveLost", plan.mayHaveLost());
-    }
-
-    private static void survivor(Json json, RecoveryPlan plan, Survivor survivor) {
-        json.put("id", survivor.node())
-                .put("diskId", survivor.replica().disk())
-                .put("dataDir", survivor.dataDir());
-        SurveyFile.lastEntry(json, survivor.last());
-        json.put("snapshotIndex", survivor.log().snapshotIndex())
-                .put("voter", plan.isVoter(survivor))
-                .put("state", state(survivor));
-    }
-
-    /** The file's word for an intact survivor is "sound". */
-    private static String state(Survivor survivor) {
-        String state = RecoveryPlan.state(survivor);
-        return state.equals(RecoveryPlan.INTACT) ? "sound" : state;
+        return new PlanFile(
+                clusterId,
+                new Parent(chosen.clusterId(), chosen.lastIndex(), chosen.lastTerm()),
+                Objects.requireNonNull(chosen.member()),
+                plan.ranked().stream()
+                        .map(s -> SurveyedNode.of(s, plan.isVoter(s)))
+                        .toList(),
+                chosen.configIndex(),
+                plan.halves().stream()
+                        .map(h -> new Half(h.voters(), h.needed(), h.intact()))
+                        .toList(),
+                plan.missing(),
+                plan.others(),
+                plan.mayHaveLost());
     }
 
     /** Reads a plan, or fails as described at {@link ChecksummedJson#decode}. */
     static PlanFile read(InputFile file) {
-        return ChecksummedJson.decode(KIND, file, PlanFile::plan);
+        return ChecksummedJson.decode(KIND, file, fields -> {
+            PlanFile plan = fields.as(PlanFile.class);
+            var _ = plan.chosenSurvivor();
+            return plan;
+        });
     }
 
-    private static PlanFile plan(JsonFields plan) {
-        JsonFields parent = plan.member("parent");
-        JsonFields chosen = plan.member("chosen");
-        String disk = chosen.string("diskId");
-        List<SurveyedNode> survivors = plan.objects("survivors").stream()
-                .map(s -> new SurveyedNode(
-                        s.string("id"),
-                        s.string("diskId"),
-                        SurveyFile.position(s, "last"),
-                        s.string("state").equals(RecoveryPlan.DAMAGED)))
-                .toList();
-        Instructions instructions = new Instructions(
-                parent.string("clusterId"),
-                plan.string("clusterId"),
-                survivors.stream()
-                        .filter(survivor -> survivor.disk().equals(disk))
-                        .findFirst()
-                        .orElseThrow(() -> new IllegalArgumentException("it chooses no survivor")),
-                chosen.string("address"),
-                survivors.stream()
-                        .filter(survivor -> !survivor.disk().equals(disk))
-                        .toList());
-        return new PlanFile(
-                instructions, SurveyFile.members(plan.objects("others")), plan.bool("mayHaveLost"));
+    /** Returns the text of the file. */
+    String encode() {
+        return ChecksummedJson.encode(KIND, this);
+    }
+
+    SurveyedNode chosenSurvivor() {
+        return survivors.stream()
+                .filter(this::chooses)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("it chooses no survivor"));
+    }
+
+    boolean chooses(SurveyedNode survivor) {
+        return survivor.diskId.equals(chosen.diskId());
     }
 }

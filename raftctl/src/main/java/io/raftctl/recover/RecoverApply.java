@@ -6,7 +6,7 @@ import io.raftctl.offline.DirectoryException;
 import io.raftctl.offline.RestoreRule;
 import io.raftctl.offline.StartRevision;
 import io.raftctl.offline.StoppedDirectory;
-import io.raftctl.recover.Survivor.Position;
+import io.raftctl.recover.PlanFile.SurveyedNode;
 import io.raftd.files.ByteMeters;
 import io.raftd.files.FileProblem;
 import io.raftd.kv.KeyValueStore;
@@ -15,6 +15,7 @@ import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.Identity;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DirectoryLayout;
@@ -28,10 +29,10 @@ import io.raftd.text.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,44 +46,6 @@ import org.jspecify.annotations.Nullable;
  * <p>The directory is locked while this object is open, so its node cannot start.
  */
 final class RecoverApply implements AutoCloseable {
-    /**
-     * A surviving node as its survey described it. A survey is the summary of a data directory that
-     * {@code raftctl recover survey} prints.
-     *
-     * @param last the last usable entry at the time of the survey
-     * @param damaged whether the survey already found damage
-     */
-    record SurveyedNode(String node, String disk, Position last, boolean damaged) {}
-
-    /**
-     * The instructions of a plan, which are the same on all hosts.
-     *
-     * @param parent the id of the cluster that has lost its quorum
-     * @param cluster the id of the new cluster
-     * @param chosen the only voter of the new cluster
-     * @param address the address of that voter
-     * @param others the other surveyed nodes
-     */
-    record Instructions(
-            String parent,
-            String cluster,
-            SurveyedNode chosen,
-            String address,
-            List<SurveyedNode> others) {
-        String oldFolder() {
-            return DirectoryLayout.OLD + parent.substring(0, 8);
-        }
-
-        @Nullable
-        SurveyedNode survivor(Identity identity) {
-            return Stream.concat(Stream.of(chosen), others.stream())
-                    .filter(survivor -> survivor.node.equals(identity.node())
-                            && survivor.disk.equals(identity.disk().toString()))
-                    .findFirst()
-                    .orElse(null);
-        }
-    }
-
     /** The action that a directory needs. The names of these constants appear in JSON output. */
     enum Action {
         /** Create the new cluster from the chosen survivor's directory. */
@@ -95,7 +58,7 @@ final class RecoverApply implements AutoCloseable {
         NOTHING
     }
 
-    private final Instructions instructions;
+    private final PlanFile plan;
     private final Path dataDir;
     private final DiskFiles files;
     private final DirectoryReset reset;
@@ -104,14 +67,13 @@ final class RecoverApply implements AutoCloseable {
     private Action action = Action.NOTHING;
     private String node;
 
-    private RecoverApply(
-            Instructions instructions, Path dataDir, DiskFiles files, ByteMeters meters) {
-        this.instructions = instructions;
+    private RecoverApply(PlanFile plan, Path dataDir, DiskFiles files, ByteMeters meters) {
+        this.plan = plan;
         this.dataDir = dataDir;
         this.files = files;
-        this.reset = new DirectoryReset(files, instructions.oldFolder());
+        this.reset = new DirectoryReset(files, oldFolder(plan));
         this.meters = meters;
-        this.node = instructions.chosen.node;
+        this.node = plan.chosen().id();
     }
 
     /**
@@ -121,17 +83,16 @@ final class RecoverApply implements AutoCloseable {
      * @throws DirectoryException if the directory is missing, is in use, is not in the plan, or has
      *     changed since the survey
      */
-    static RecoverApply open(
-            Instructions instructions, Path directory, ByteMeters meters, boolean readOnly) {
+    static RecoverApply open(PlanFile plan, Path directory, ByteMeters meters, boolean readOnly) {
         // Locking creates files, which a mistyped directory must not get.
         if (!Files.exists(directory.resolve(Identity.FILE))
-                && !Files.exists(directory.resolve(instructions.oldFolder()))) {
+                && !Files.exists(directory.resolve(oldFolder(plan)))) {
             StoppedDirectory.checkIsDataDirectory(directory);
         }
         return StoppedDirectory.translated(directory, () -> {
             Path real = directory.toRealPath();
             RecoverApply recovery = new RecoverApply(
-                    instructions, real, StoppedDirectory.open(real, meters, readOnly), meters);
+                    plan, real, StoppedDirectory.open(real, meters, readOnly), meters);
             try {
                 recovery.inspect();
                 return recovery;
@@ -146,13 +107,13 @@ final class RecoverApply implements AutoCloseable {
         if (reset.isUnfinished()) {
             SurveyedNode survivor =
                     survivor(reset.hasMoved() ? movedIdentity() : Identity.read(files));
-            action = survivor.equals(instructions.chosen) ? Action.FINISH : Action.LEAVE;
+            action = plan.chooses(survivor) ? Action.FINISH : Action.LEAVE;
             return;
         }
         DirectoryLayout.checkFinished(files.list(""));
         Identity identity = Identity.read(files);
         if (identity == null && reset.hasMoved()) {
-            if (survivor(movedIdentity()).equals(instructions.chosen)) {
+            if (plan.chooses(survivor(movedIdentity()))) {
                 throw new DirectoryException(
                         ErrorCode.NOT_FOUND,
                         dataDir + " has no node; its old data is in " + backup(),
@@ -164,7 +125,7 @@ final class RecoverApply implements AutoCloseable {
             SurveyedNode survivor = survivor(identity);
             replica =
                     checkUnchanged(survivor, OfflineReplica.read(StartPreview.withMostData(files)));
-            action = survivor.equals(instructions.chosen) ? Action.FOUND : Action.LEAVE;
+            action = plan.chooses(survivor) ? Action.FOUND : Action.LEAVE;
             if (!files.list(reset.folder()).isEmpty()) {
                 throw new DirectoryException(
                         ErrorCode.REFUSED,
@@ -189,8 +150,10 @@ final class RecoverApply implements AutoCloseable {
     /** Returns whether the node belongs to the new cluster, or waits to join it. */
     private boolean isApplied(Identity identity) {
         return identity.cluster() == null
-                ? instructions.others.stream().anyMatch(other -> other.node.equals(identity.node()))
-                : identity.cluster().toString().equals(instructions.cluster);
+                ? plan.survivors().stream()
+                        .anyMatch(
+                                other -> !plan.chooses(other) && other.id().equals(identity.node()))
+                : identity.cluster().toString().equals(plan.clusterId());
     }
 
     /** Finds the owner of the old data in the plan, and notes its id. */
@@ -200,8 +163,12 @@ final class RecoverApply implements AutoCloseable {
         }
         node = identity.node();
         String cluster = String.valueOf(identity.cluster());
-        SurveyedNode survivor = instructions.survivor(identity);
-        if (survivor == null || !cluster.equals(instructions.parent)) {
+        SurveyedNode survivor = plan.survivors().stream()
+                .filter(each -> each.id().equals(identity.node())
+                        && each.diskId().equals(identity.disk().toString()))
+                .findFirst()
+                .orElse(null);
+        if (survivor == null || !cluster.equals(plan.parent().clusterId())) {
             throw new DirectoryException(
                     ErrorCode.REFUSED,
                     dataDir + " is not in the plan",
@@ -223,19 +190,23 @@ final class RecoverApply implements AutoCloseable {
      * the old cluster may still have a quorum.
      */
     private OfflineReplica checkUnchanged(SurveyedNode survivor, OfflineReplica found) {
-        Position now = Survivor.position(found.end());
-        if (!now.equals(survivor.last)) {
+        SnapshotPoint end = found.end();
+        long index = end == null ? 0 : end.index();
+        long term = end == null ? 0 : end.term();
+        Instant time = end == null ? null : Instant.ofEpochMilli(end.wallTimeMs());
+        if (index != survivor.lastIndex()
+                || term != survivor.lastTerm()
+                || !Objects.equals(time, survivor.lastTime())) {
             throw new DirectoryException(
                     ErrorCode.REFUSED,
                     dataDir + " has changed since the survey",
                     List.of(
-                            "its log ended at " + describe(survivor.last),
-                            "now it ends at " + describe(now)),
+                            "its log ended at "
+                                    + describe(survivor.lastIndex(), survivor.lastTerm()),
+                            "now it ends at " + describe(index, term)),
                     "survey and plan again");
         }
-        if (survivor.equals(instructions.chosen)
-                && !survivor.damaged
-                && !found.damage().isEmpty()) {
+        if (plan.chooses(survivor) && !survivor.damaged() && !found.damage().isEmpty()) {
             throw new DamageException(
                     dataDir + " was damaged after the survey",
                     List.of(found.damage().getFirst().toString()),
@@ -244,8 +215,12 @@ final class RecoverApply implements AutoCloseable {
         return found;
     }
 
-    private static String describe(Position last) {
-        return "index " + last.index() + ", term " + last.term();
+    private static String describe(long index, long term) {
+        return "index " + index + ", term " + term;
+    }
+
+    private static String oldFolder(PlanFile plan) {
+        return DirectoryLayout.OLD + plan.parent().clusterId().substring(0, 8);
     }
 
     Action action() {
@@ -303,7 +278,7 @@ final class RecoverApply implements AutoCloseable {
     private StateMachine replayMoved() throws IOException {
         try (DiskFiles moved = StoppedDirectory.openToRead(backup(), meters)) {
             DataFiles old = StartPreview.withMostData(moved);
-            replica = checkUnchanged(instructions.chosen, OfflineReplica.read(old));
+            replica = checkUnchanged(plan.chosenSurvivor(), OfflineReplica.read(old));
             return replayed(old);
         }
     }
@@ -312,9 +287,9 @@ final class RecoverApply implements AutoCloseable {
         ReplicaId self = new ReplicaId(node, UUID.randomUUID());
         RestoredCluster restored = new RestoredCluster(
                 self,
-                instructions.address,
-                UUID.fromString(instructions.cluster),
-                UUID.fromString(instructions.parent),
+                plan.chosen().address(),
+                UUID.fromString(plan.clusterId()),
+                UUID.fromString(plan.parent().clusterId()),
                 Objects.requireNonNull(Objects.requireNonNull(replica).end()));
         restored.write(files, machine.view(), UUID::randomUUID);
     }

@@ -6,7 +6,6 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.InputFile;
 import io.raftctl.recover.RecoverApply.Action;
-
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
@@ -55,8 +54,8 @@ final class RecoverApplyCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         PlanFile plan = PlanFile.read(new InputFile(file, globals().console().in()));
-        try (RecoverApply recovery = RecoverApply.open(
-                plan.instructions(), directory, globals().delayedProgress(), dryRun)) {
+        try (RecoverApply recovery =
+                RecoverApply.open(plan, directory, globals().delayedProgress(), dryRun)) {
             ApplyDocument document = new ApplyDocument(plan, recovery, dryRun);
             if (!dryRun && recovery.action() != Action.NOTHING) {
                 globals()

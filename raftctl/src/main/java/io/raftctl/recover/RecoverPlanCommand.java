@@ -117,7 +117,7 @@ final class RecoverPlanCommand extends Verb implements Callable<Integer>, Parser
         }
         return files.stream()
                 .map(path ->
-                        SurveyFile.read(new InputFile(path, globals().console().in())))
+                        Survivor.read(new InputFile(path, globals().console().in())))
                 .toList();
     }
 
@@ -127,7 +127,7 @@ final class RecoverPlanCommand extends Verb implements Callable<Integer>, Parser
         Path target = InputFile.isStream(file) ? null : OutputFiles.target(file, overwrite);
         RecoveryPlan plan = RecoveryPlan.of(surveys());
         String cluster = plan.newClusterId();
-        byte[] bytes = PlanFile.of(plan, cluster).getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = PlanFile.of(plan, cluster).encode().getBytes(StandardCharsets.UTF_8);
         PlanDocument document = new PlanDocument(plan, cluster, file);
         if (target == null) {
             globals().output().indivisible().write(bytes);

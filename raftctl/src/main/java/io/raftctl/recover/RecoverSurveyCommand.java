@@ -5,7 +5,6 @@ import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.ErrorCode;
-
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
@@ -38,9 +37,9 @@ final class RecoverSurveyCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         Survivor survivor = Survivor.read(directory, globals().delayedProgress());
-        globals().output().indivisible().write(SurveyFile.of(survivor));
+        globals().output().indivisible().write(survivor.encode());
         globals().output().flush();
-        if (!survivor.isIntact()) {
+        if (survivor.damaged()) {
             throw new Failure(
                             ErrorCode.CORRUPT,
                             survivor.node() + " is damaged; the survey covers its intact part")

@@ -6,7 +6,6 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.quorum.Voters;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -36,6 +35,8 @@ record RecoveryPlan(
     static final String DAMAGED = "damaged";
     static final String INTACT = "intact";
     private static final String UNLISTED = "unlisted";
+    private static final Comparator<Survivor> UP_TO_DATE =
+            Comparator.comparingLong(Survivor::lastTerm).thenComparingLong(Survivor::lastIndex);
 
     /** The size of a voter set, and the number of its voters that survived intact. */
     record Group(int voters, int intact) {
@@ -69,22 +70,20 @@ record RecoveryPlan(
     static RecoveryPlan of(List<Survivor> surveyed) {
         checkSameCluster(surveyed);
         List<Survivor> ranked = surveyed.stream()
-                .sorted(Comparator.comparing(Survivor::last)
+                .sorted(UP_TO_DATE
                         .reversed()
-                        .thenComparing(survivor -> !survivor.isIntact())
+                        .thenComparing(Survivor::damaged)
                         .thenComparing(Survivor::node))
                 .toList();
         Survivor chosen = ranked.stream()
                 .filter(RecoveryPlan::isEligible)
                 .findFirst()
                 .orElseThrow(() -> noneEligible(ranked));
-        List<MemberInfo> missing = chosen.membership()
-                .allVoters()
+        List<MemberInfo> missing = chosen.allVoters()
                 .filter(member -> ranked.stream().noneMatch(s -> s.is(member) && canVote(s)))
                 .toList();
-        List<Group> halves = chosen.membership().halves().stream()
-                .map(voters -> group(voters, missing))
-                .toList();
+        List<Group> halves =
+                chosen.halves().stream().map(voters -> group(voters, missing)).toList();
         RecoveryPlan plan = new RecoveryPlan(ranked, chosen, halves, missing);
         plan.checkQuorumIsLost();
         return plan;
@@ -118,10 +117,10 @@ record RecoveryPlan(
                         .withNext("give only the newest survey of each node");
             }
         }
-        if (surveyed.stream().map(s -> s.replica().cluster()).distinct().count() > 1) {
+        if (surveyed.stream().map(Survivor::clusterId).distinct().count() > 1) {
             throw new Failure(ErrorCode.REFUSED, "the surveys are from different clusters")
                     .withDetails(surveyed.stream()
-                            .map(s -> s.node() + " is in cluster " + s.replica().cluster())
+                            .map(s -> s.node() + " is in cluster " + s.clusterId())
                             .toList())
                     .withNext("give only the surveys of one cluster");
         }
@@ -129,9 +128,7 @@ record RecoveryPlan(
 
     /** Returns whether the node could start and vote, and still has every entry it acknowledged. */
     private static boolean canVote(Survivor survivor) {
-        return survivor.isIntact()
-                && !survivor.replica().removed()
-                && !survivor.replica().rebuilding();
+        return !survivor.damaged() && !survivor.removed() && !survivor.rebuilding();
     }
 
     /**
@@ -139,9 +136,7 @@ record RecoveryPlan(
      * cluster and have at least one usable entry.
      */
     private static boolean isEligible(Survivor survivor) {
-        return !survivor.replica().removed()
-                && survivor.last().index() > 0
-                && survivor.member() != null;
+        return !survivor.removed() && survivor.lastIndex() > 0 && survivor.member() != null;
     }
 
     private static Group group(List<MemberInfo> voters, List<MemberInfo> missing) {
@@ -166,24 +161,24 @@ record RecoveryPlan(
     /** Returns whether the node is a voter in the chosen survivor's configuration. */
     boolean isVoter(Survivor survivor) {
         MemberInfo member = survivor.member();
-        return member != null && chosen.membership().allVoters().anyMatch(member::equals);
+        return member != null && chosen.allVoters().anyMatch(member::equals);
     }
 
     /** Returns the survivor's condition as one word. */
     static String state(Survivor survivor) {
-        if (!survivor.isIntact()) {
+        if (survivor.damaged()) {
             return DAMAGED;
         }
-        if (survivor.replica().removed()) {
+        if (survivor.removed()) {
             return "removed";
         }
-        if (survivor.last().index() == 0) {
+        if (survivor.lastIndex() == 0) {
             return "empty";
         }
         if (survivor.member() == null) {
             return UNLISTED;
         }
-        return survivor.replica().rebuilding() ? "rebuilding" : INTACT;
+        return survivor.rebuilding() ? "rebuilding" : INTACT;
     }
 
     /** Describes how many voters exist, how many are needed, and how many survived intact. */
@@ -230,7 +225,7 @@ record RecoveryPlan(
     /** Returns the ineligible survivors whose logs are ahead of the chosen survivor's log. */
     List<Survivor> ahead() {
         return ranked.stream()
-                .filter(survivor -> survivor.last().compareTo(chosen.last()) > 0)
+                .filter(survivor -> UP_TO_DATE.compare(survivor, chosen) > 0)
                 .toList();
     }
 
@@ -239,15 +234,15 @@ record RecoveryPlan(
      * directories.
      */
     List<MemberInfo> others() {
-        List<MemberInfo> all = new ArrayList<>(chosen.membership().voters());
-        all.addAll(chosen.membership().learners());
+        List<MemberInfo> all = new ArrayList<>(chosen.voters());
+        all.addAll(chosen.learners());
         all.removeIf(member -> member.id().equals(chosen.node()));
         return all;
     }
 
     /** Draws the id of the recovered cluster. */
     String newClusterId() {
-        String parent = chosen().replica().cluster();
+        String parent = chosen().clusterId();
         try {
             var _ = UUID.fromString(parent);
             return UUID.randomUUID().toString();

@@ -2,6 +2,7 @@ package io.raftctl.recover;
 
 import io.raftctl.offline.DamageException;
 import io.raftctl.offline.DirectoryException;
+import io.raftctl.offline.InputFile;
 import io.raftctl.offline.StoppedDirectory;
 import io.raftd.files.ByteMeters;
 import io.raftd.protocol.ErrorCode;
@@ -18,6 +19,7 @@ import io.raftd.storage.offline.OfflineReplica;
 import io.raftd.storage.offline.StartPreview;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -26,119 +28,79 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A summary of one stopped node's data directory, used to recover from a loss of quorum.
+ * {@code raftctl recover survey} prints it as a survey, which {@code raftctl recover plan} reads.
+ * The components are the keys of that file, so their names and their order must not change.
  *
+ * @param parent the old cluster from which this cluster was recovered or restored, if any
+ * @param address the address of {@link #member}
  * @param dataDir the path of the directory on the node's host
+ * @param removed whether the node was removed from its cluster
+ * @param rebuilding whether the node is rebuilding a lost log. Such a node may lack entries that it
+ *     acknowledged, so it does not vote.
+ * @param term the current term, or null if the hard state is lost
+ * @param firstIndex the first index of the log, or 0 if there is no log
+ * @param lastIndex the last entry that can be replayed, or 0. Damaged entries may follow it.
+ * @param snapshotIndex the index of the newest valid snapshot, if any
+ * @param configIndex the index of the newest configuration, or 0 if there is none
+ * @param oldVoters the outgoing voters, or null if the configuration is not joint
  * @param damage the defects that prevent the node from starting, if any
  */
 record Survivor(
-        Replica replica,
+        String clusterId,
+        @Nullable Parent parent,
+        String node,
+        String diskId,
+        @Nullable String address,
         String dataDir,
-        Vote vote,
-        LogExtent log,
-        Membership membership,
+        boolean removed,
+        boolean rebuilding,
+        @Nullable Long term,
+        @Nullable String votedFor,
+        long firstIndex,
+        long lastIndex,
+        long lastTerm,
+        @Nullable Instant lastTime,
+        @Nullable Long snapshotIndex,
+        @Nullable Long snapshotTerm,
+        @Nullable Instant snapshotTime,
+        long configIndex,
+        boolean joint,
+        List<MemberInfo> voters,
+        List<MemberInfo> learners,
+        @Nullable List<MemberInfo> oldVoters,
+        boolean damaged,
         List<String> damage) {
-
-    /**
-     * The node's identity.
-     *
-     * @param parent the old cluster from which this cluster was recovered or restored, or null if
-     *     there is none
-     * @param removed whether the node was removed from its cluster
-     * @param rebuilding whether the node is rebuilding a lost log. Such a node may lack entries
-     *     that it acknowledged, so it does not vote.
-     */
-    record Replica(
-            String cluster,
-            @Nullable Parent parent,
-            String node,
-            String disk,
-            boolean removed,
-            boolean rebuilding) {}
-
-    /**
-     * The node's hard state: its persisted term and vote.
-     *
-     * @param term the current term, or null if the hard state is lost
-     * @param votedFor the vote in that term, or null if the node has not voted or the hard state is
-     *     lost
-     */
-    record Vote(@Nullable Long term, @Nullable String votedFor) {}
-
-    /**
-     * The range of the node's log.
-     *
-     * @param firstIndex the first index of the log, or 0 if there is no log
-     * @param last the last entry that can be replayed; damaged entries may follow it
-     * @param snapshot the position of the newest valid snapshot, or null if there is none
-     */
-    record LogExtent(
-            long firstIndex, Position last, @Nullable Position snapshot) {
-        @Nullable
-        Long snapshotIndex() {
-            return snapshot == null ? null : snapshot.index();
-        }
-    }
+    private static final String KIND = "survey";
 
     /**
      * The old cluster from which a new cluster was created. {@code index} and {@code term} identify
      * the last entry that was carried over.
      */
-    record Parent(String cluster, long index, long term) {}
-
-    /**
-     * The position of a log entry.
-     *
-     * @param index the entry's index, or 0 if there is no entry
-     * @param timeMs the creation time by the leader's clock, in milliseconds since the epoch
-     */
-    record Position(long index, long term, long timeMs) implements Comparable<Position> {
-        /** Compares by term, then by index, as Raft does to find the more up-to-date log. */
-        @Override
-        public int compareTo(Position other) {
-            return term == other.term
-                    ? Long.compare(index, other.index)
-                    : Long.compare(term, other.term);
-        }
-    }
+    record Parent(String clusterId, long index, long term) {}
 
     /** A member of a configuration. */
-    record MemberInfo(String id, String address, String disk) {}
+    record MemberInfo(String id, String address, String diskId) {}
+
+    /** Reads a survey, or fails as described at {@link ChecksummedJson#decode}. */
+    static Survivor read(InputFile survey) {
+        return ChecksummedJson.decode(KIND, survey, fields -> fields.as(Survivor.class));
+    }
+
+    /** Returns the text of the survey. */
+    String encode() {
+        return ChecksummedJson.encode(KIND, this);
+    }
 
     /**
-     * The node's newest configuration. If the node has no configuration, the lists are empty and
-     * the index is 0.
-     *
-     * @param oldVoters the outgoing voters, or null if the configuration is not joint
+     * Returns the sets of voters: two for a joint configuration, otherwise one. A quorum needs a
+     * majority of each set.
      */
-    record Membership(
-            long index,
-            List<MemberInfo> voters,
-            List<MemberInfo> learners,
-            @Nullable List<MemberInfo> oldVoters) {
-        /**
-         * Returns the sets of voters: two for a joint configuration, otherwise one. A quorum needs
-         * a majority of each set.
-         */
-        List<List<MemberInfo>> halves() {
-            return oldVoters == null ? List.of(voters) : List.of(voters, oldVoters);
-        }
-
-        Stream<MemberInfo> allVoters() {
-            return halves().stream().flatMap(List::stream).distinct();
-        }
+    List<List<MemberInfo>> halves() {
+        return oldVoters == null ? List.of(voters) : List.of(voters, oldVoters);
     }
 
-    String node() {
-        return replica.node;
-    }
-
-    Position last() {
-        return log.last;
-    }
-
-    /** Returns whether the directory is free of damage. */
-    boolean isIntact() {
-        return damage.isEmpty();
+    Stream<MemberInfo> allVoters() {
+        return halves().stream().flatMap(List::stream).distinct();
     }
 
     /**
@@ -146,15 +108,12 @@ record Survivor(
      */
     @Nullable
     MemberInfo member() {
-        return Stream.concat(membership.allVoters(), membership.learners.stream())
-                .filter(this::is)
-                .findFirst()
-                .orElse(null);
+        return address == null ? null : new MemberInfo(node, address, diskId);
     }
 
     /** Returns whether the member has this survivor's node id and disk id. */
     boolean is(MemberInfo member) {
-        return member.id.equals(replica.node) && member.disk.equals(replica.disk);
+        return member.id.equals(node) && member.diskId.equals(diskId);
     }
 
     /**
@@ -181,64 +140,66 @@ record Survivor(
                     directory + " has no data: " + identity.node() + " never joined a cluster",
                     "survey the other nodes, and plan without this one");
         }
-        OfflineReplica stored = OfflineReplica.read(StartPreview.withMostData(files));
-        HardState hardState = stored.hardState();
-        Snapshot snapshot = stored.snapshot();
-        return new Survivor(
-                replica(stored.identity()),
-                directory.toRealPath().toString(),
-                hardState == null
-                        ? new Vote(null, null)
-                        : new Vote(hardState.term(), Objects.toString(hardState.vote(), null)),
-                new LogExtent(
-                        stored.firstIndex(),
-                        position(stored.end()),
-                        snapshot == null ? null : position(snapshot.point())),
-                membership(stored),
-                stored.damage().stream().map(Defect::toString).toList());
+        return of(OfflineReplica.read(StartPreview.withMostData(files)), directory.toRealPath());
     }
 
-    private static Replica replica(Identity identity) {
+    private static Survivor of(OfflineReplica stored, Path directory) {
+        Identity identity = stored.identity();
         Identity.Parent parent = identity.parent();
-        return new Replica(
+        HardState hardState = stored.hardState();
+        Snapshot snapshot = stored.snapshot();
+        SnapshotPoint end = stored.end();
+        ReplicaId self = new ReplicaId(identity.node(), identity.disk());
+        List<Member> voters =
+                end == null ? List.of() : end.configuration().current().voters();
+        Configuration.Group old = end == null ? null : end.configuration().old();
+        List<Member> learners =
+                end == null ? List.of() : learners(stored, self, end.configuration());
+        String address = Stream.of(voters, old == null ? List.<Member>of() : old.voters(), learners)
+                .flatMap(List::stream)
+                .filter(member -> member.replica().equals(self))
+                .map(Member::address)
+                .findFirst()
+                .orElse(null);
+        return new Survivor(
                 String.valueOf(identity.cluster()),
                 parent == null
                         ? null
                         : new Parent(parent.cluster().toString(), parent.index(), parent.term()),
                 identity.node(),
                 identity.disk().toString(),
+                address,
+                directory.toString(),
                 identity.removed(),
-                identity.rebuilding());
-    }
-
-    /** Returns the index, term and time of {@code point}, or all zeros if {@code point} is null. */
-    static Position position(@Nullable SnapshotPoint point) {
-        return point == null
-                ? new Position(0, 0, 0)
-                : new Position(point.index(), point.term(), point.wallTimeMs());
+                identity.rebuilding(),
+                hardState == null ? null : hardState.term(),
+                hardState == null ? null : Objects.toString(hardState.vote(), null),
+                stored.firstIndex(),
+                end == null ? 0 : end.index(),
+                end == null ? 0 : end.term(),
+                end == null ? null : Instant.ofEpochMilli(end.wallTimeMs()),
+                snapshot == null ? null : snapshot.index(),
+                snapshot == null ? null : snapshot.term(),
+                snapshot == null ? null : Instant.ofEpochMilli(snapshot.point().wallTimeMs()),
+                end == null ? 0 : end.configurationIndex(),
+                old != null,
+                members(voters),
+                members(learners),
+                old == null ? null : members(old.voters()),
+                !stored.damage().isEmpty(),
+                stored.damage().stream().map(Defect::toString).toList());
     }
 
     /** A node whose removal has begun counts as a learner, because it may have the only copy. */
-    private static Membership membership(OfflineReplica stored) {
-        SnapshotPoint end = stored.end();
-        if (end == null) {
-            return new Membership(0, List.of(), List.of(), null);
-        }
-        Configuration configuration = end.configuration();
-        Configuration.Group old = configuration.old();
+    private static List<Member> learners(
+            OfflineReplica stored, ReplicaId self, Configuration configuration) {
         List<Member> learners = new ArrayList<>(configuration.current().learners());
-        ReplicaId self =
-                new ReplicaId(stored.identity().node(), stored.identity().disk());
         if (configuration.member(self) == null
                 && stored.address() != null
                 && !stored.identity().removed()) {
             learners.add(new Member(self, stored.address()));
         }
-        return new Membership(
-                end.configurationIndex(),
-                members(configuration.current().voters()),
-                members(learners),
-                old == null ? null : members(old.voters()));
+        return learners;
     }
 
     private static List<MemberInfo> members(List<Member> members) {

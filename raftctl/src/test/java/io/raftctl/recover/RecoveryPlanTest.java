@@ -4,16 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.recover.Survivor.LogExtent;
 import io.raftctl.recover.Survivor.MemberInfo;
-import io.raftctl.recover.Survivor.Membership;
-import io.raftctl.recover.Survivor.Position;
-import io.raftctl.recover.Survivor.Replica;
-import io.raftctl.recover.Survivor.Vote;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Steps;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +22,14 @@ import org.junit.jupiter.api.Test;
  */
 class RecoveryPlanTest {
     private static final String NOBODY = "nobody";
+
+    private record Membership(
+            long index,
+            List<MemberInfo> voters,
+            List<MemberInfo> learners,
+            @Nullable List<MemberInfo> oldVoters) {}
+
+    private record Replica(String cluster, String node, boolean removed, boolean rebuilding) {}
 
     private static List<MemberInfo> members(int from, int to) {
         return IntStream.rangeClosed(from, to)
@@ -43,12 +48,47 @@ class RecoveryPlanTest {
 
     private static Survivor survivor(
             String node, long term, long index, Membership membership, @Nullable String damage) {
+        return survivor(new Replica("c1", node, false, false), term, index, membership, damage);
+    }
+
+    private static Survivor survivor(
+            Replica replica,
+            long term,
+            long index,
+            Membership membership,
+            @Nullable String damage) {
+        String disk = "d" + replica.node.substring(1);
+        String address = Stream.of(membership.voters, membership.learners, membership.oldVoters)
+                .filter(Objects::nonNull)
+                .flatMap(List::stream)
+                .filter(member -> member.diskId().equals(disk))
+                .map(MemberInfo::address)
+                .findFirst()
+                .orElse(null);
         return new Survivor(
-                new Replica("c1", null, node, "d" + node.substring(1), false, false),
+                replica.cluster,
+                null,
+                replica.node,
+                disk,
+                address,
                 "/data",
-                new Vote(term, null),
-                new LogExtent(1, new Position(index, term, 1000 + index), null),
-                membership,
+                replica.removed,
+                replica.rebuilding,
+                term,
+                null,
+                1,
+                index,
+                term,
+                Instant.ofEpochMilli(1000 + index),
+                null,
+                null,
+                null,
+                membership.index,
+                membership.oldVoters != null,
+                membership.voters,
+                membership.learners,
+                membership.oldVoters,
+                damage != null,
                 damage == null ? List.of() : List.of(damage));
     }
 
@@ -148,7 +188,7 @@ class RecoveryPlanTest {
         assertRefused(ErrorCode.REFUSED, "n1 is not a member", survivor("n1", 3, 100, other));
         RecoveryPlan plan = plan(survivor("n1", 3, 90, other), survivor("n2", 3, 80, other));
         assertThat(plan.chosen().node()).isEqualTo("n2");
-        assertThat(plan.missing()).extracting(MemberInfo::disk).containsExactly("old");
+        assertThat(plan.missing()).extracting(MemberInfo::diskId).containsExactly("old");
     }
 
     @Test
@@ -200,8 +240,7 @@ class RecoveryPlanTest {
     void emptyAndRemovedNodesAreNotChosen() {
         Survivor empty = survivor("n2", 0, 0, new Membership(0, List.of(), List.of(), null));
         assertRefused(ErrorCode.REFUSED, "n2 is empty", empty);
-        Survivor s = survivor("n3", 9, 99, voters(3));
-        Survivor removed = with(s, new Replica("c1", null, "n3", "d3", true, false));
+        Survivor removed = survivor(new Replica("c1", "n3", true, false), 9, 99, voters(3), null);
         assertRefused(ErrorCode.REFUSED, "n3 is removed", removed);
         RecoveryPlan plan = plan(removed, survivor("n1", 3, 40, voters(3)));
         assertThat(plan.chosen().node()).isEqualTo("n1");
@@ -234,19 +273,14 @@ class RecoveryPlanTest {
     }
 
     private static Survivor rebuilding(String node, long index) {
-        Survivor s = survivor(node, 3, index, voters(3));
-        return with(s, new Replica("c1", null, node, s.replica().disk(), false, true));
-    }
-
-    private static Survivor with(Survivor s, Replica replica) {
-        return new Survivor(replica, s.dataDir(), s.vote(), s.log(), s.membership(), s.damage());
+        return survivor(new Replica("c1", node, false, true), 3, index, voters(3), null);
     }
 
     @Test
     void rejectsDuplicateAndForeignSurveys() {
         Survivor n1 = survivor("n1", 1, 9, voters(3));
         assertRefused(ErrorCode.USAGE, "n1 is surveyed twice", n1, n1);
-        Survivor foreign = with(n1, new Replica(NOBODY, null, "n2", "d2", false, false));
+        Survivor foreign = survivor(new Replica(NOBODY, "n2", false, false), 1, 9, voters(3), null);
         assertRefused(
                 ErrorCode.REFUSED,
                 "different clusters; n1 is in cluster c1; n2 is in cluster nobody",
