@@ -1,7 +1,8 @@
 package io.raftctl;
 
 import io.raftctl.cli.CommandExit;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Column;
 import io.raftctl.output.Document;
@@ -9,18 +10,16 @@ import io.raftctl.output.Json;
 import io.raftctl.output.Output;
 import io.raftctl.output.TextPage;
 import io.raftd.protocol.ErrorCode;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /**
  * Implements {@code raftctl help}, which prints the help of a subcommand (a "verb"), the table of
  * exit codes, or the guide to recovery.
  */
-final class HelpCommand extends Verb implements Callable<Integer> {
+final class HelpCommand extends Verb {
     private record Exit(int exit, String name, String meaning) {}
 
     private static final Document EXIT_CODES = new Document() {
@@ -55,24 +54,25 @@ final class HelpCommand extends Verb implements Callable<Integer> {
         }
     };
 
-    private List<String> words = List.of();
+    private final Value<List<String>> words = syntax.text(
+                    "VERB", "a verb, or a topic: options, exit-codes or recovery")
+            .repeatable();
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Explain a verb, the options or the exit codes",
-                "Run 'raftctl help recovery' to see a list of failures and the command that"
-                        + " repairs each one.");
-        syntax.parameters("VERB", 0)
-                .about("a verb, or a topic: options, exit-codes or recovery")
-                .takesAll(String.class, values -> words = values);
-        syntax.examples("raftctl help kv put", "raftctl help exit-codes", "raftctl help recovery");
+    HelpCommand() {
+        super(Effect.READS_LOCAL, """
+                Explain a verb, the options or the exit codes
+                Run 'raftctl help recovery' to see a list of failures and the command that repairs
+                each one.
+                $ raftctl help kv put
+                $ raftctl help exit-codes
+                $ raftctl help recovery
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         Output output = globals().output();
-        switch (String.join("-", words).toLowerCase(Locale.ROOT)) {
+        switch (String.join("-", words.get()).toLowerCase(Locale.ROOT)) {
             case "exit-codes", "exit-code", "exitcodes" -> output.print(EXIT_CODES);
             case "options" -> {
                 output.write(globals().runner().helpOnOptions(globals()));
@@ -80,10 +80,9 @@ final class HelpCommand extends Verb implements Callable<Integer> {
             }
             case "recovery" -> output.print(new RecoveryGuide());
             default -> {
-                output.write(globals().runner().help(globals(), words));
+                output.write(globals().runner().help(globals(), words.get()));
                 output.flush();
             }
         }
-        return 0;
     }
 }

@@ -4,7 +4,6 @@ import io.raftctl.auth.AuthCommand;
 import io.raftctl.auth.RoleCommand;
 import io.raftctl.auth.UserCommand;
 import io.raftctl.bench.BenchCommand;
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import io.raftctl.cli.VersionCommand;
@@ -106,9 +105,12 @@ public final class Raftctl extends VerbGroup {
         return null;
     }
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about("Inspect and manage raftd clusters");
-        syntax.examples("raftctl playground --detach", "raftctl status", "raftctl help member add");
+    public Raftctl() {
+        super("""
+                Inspect and manage raftd clusters
+                $ raftctl playground --detach
+                $ raftctl status
+                $ raftctl help member add
+                """);
     }
 }

@@ -1,19 +1,18 @@
 package io.raftctl.auth;
 
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl auth} groups the verbs that turn authentication on and off. */
 public final class AuthCommand extends VerbGroup {
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Turn logins on or off",
-                "While authentication is on, a client needs a password or a certificate.");
-        syntax.examples("raftctl auth status", "raftctl auth enable");
+    public AuthCommand() {
+        super("""
+                Turn logins on or off
+                While authentication is on, a client needs a password or a certificate.
+                $ raftctl auth status
+                $ raftctl auth enable
+                """);
     }
 
     @Override

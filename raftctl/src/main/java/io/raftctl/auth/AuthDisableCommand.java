@@ -1,19 +1,19 @@
 package io.raftctl.auth;
 
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
 import io.raftd.protocol.wire.AuthChange.Action;
 
 /** {@code raftctl auth disable} turns authentication off. */
 final class AuthDisableCommand extends ChangeVerb {
 
-    @Override
-    void declare(Syntax syntax) {
-        syntax.about(
-                "Stop asking for passwords",
-                "The users and roles stay, and certificates keep their roles. A node with TLS"
-                        + " that other machines can reach then refuses clients without a"
-                        + " certificate, unless it has --insecure.");
-        syntax.examples("raftctl auth disable --user root");
+    AuthDisableCommand() {
+        super(Effect.CHANGES_CLUSTER, """
+                Stop asking for passwords
+                The users and roles stay, and certificates keep their roles. A node with TLS that
+                other machines can reach then refuses clients without a certificate, unless it has
+                --insecure.
+                $ raftctl auth disable --user root
+                """);
     }
 
     @Override

@@ -1,27 +1,27 @@
 package io.raftctl.auth;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftctl.cli.Syntax;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.AccountList;
 import io.raftd.protocol.wire.AuthChange;
 import io.raftd.protocol.wire.AuthChange.Action;
 import io.raftd.text.Step;
 import io.raftd.tls.TlsFiles;
-
 import java.util.ArrayList;
 import java.util.List;
 
 /** {@code raftctl auth enable} turns authentication on. */
 final class AuthEnableCommand extends ChangeVerb {
 
-    @Override
-    void declare(Syntax syntax) {
-        syntax.about(
-                "Require a password or a certificate of every client",
-                "The user root must exist. It gets the role root if it lacks it.");
-        syntax.examples("raftctl auth enable", "raftctl auth enable --yes");
+    AuthEnableCommand() {
+        super(Effect.CHANGES_CLUSTER, """
+                Require a password or a certificate of every client
+                The user root must exist. It gets the role root if it lacks it.
+                $ raftctl auth enable
+                $ raftctl auth enable --yes
+                """);
     }
 
     @Override

@@ -1,20 +1,21 @@
 package io.raftctl.auth;
 
+import io.raftctl.cli.Effect;
+import io.raftctl.cli.Flag;
 import io.raftctl.cli.SharedOptions;
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.wire.AuthChange;
 import io.raftd.protocol.wire.AuthChange.Action;
 import io.raftd.protocol.wire.AuthRead;
 
-import java.util.concurrent.Callable;
-
 /** A verb that changes users or roles: it reads them, makes a {@link Plan}, and carries it out. */
-abstract class ChangeVerb extends Verb implements Callable<Integer> {
-    private boolean dryRun;
+abstract class ChangeVerb extends Verb {
+    private final Flag dryRun =
+            SharedOptions.dryRun(syntax.last(), "show the change, but do not make it");
 
-    /** Declares everything but {@code --dry-run}. */
-    abstract void declare(Syntax syntax);
+    ChangeVerb(Effect effect, String help) {
+        super(effect, help);
+    }
 
     abstract Plan plan(ListedAccounts now);
 
@@ -31,30 +32,15 @@ abstract class ChangeVerb extends Verb implements Callable<Integer> {
     }
 
     @Override
-    public final void describe(Syntax syntax) {
-        declare(syntax);
-        SharedOptions.dryRun(syntax)
-                .about("show the change, but do not make it")
-                .flag(on -> dryRun = on);
-    }
-
-    @Override
-    public final Integer call() {
+    protected final void run() {
         try (AuthClient client = new AuthClient(globals())) {
             Plan plan = plan(client.read(AuthRead.newBuilder()));
-            boolean changes = dryRun ? !plan.changes().isEmpty() : carryOut(plan, client);
-            String line =
-                    !changes ? "unchanged" : dryRun ? "Would " + plan.action() : plan.result();
-            globals()
-                    .output()
-                    .print(
-                            line,
-                            json -> json.change(dryRun, changes)
-                                    .put(
-                                            "action",
-                                            plan.changes().isEmpty() ? null : plan.action()));
+            boolean dry = dryRun.isSet();
+            boolean changes = dry ? !plan.changes().isEmpty() : carryOut(plan, client);
+            String line = !changes ? "unchanged" : dry ? "Would " + plan.action() : plan.result();
+            String action = plan.changes().isEmpty() ? null : plan.action();
+            print(line, json -> json.change(dry, changes).put("action", action));
             advise();
-            return 0;
         }
     }
 

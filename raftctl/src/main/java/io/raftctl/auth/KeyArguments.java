@@ -1,8 +1,12 @@
 package io.raftctl.auth;
 
+import io.raftctl.cli.EmptyValues;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Flag;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.TypedKey;
+import io.raftctl.cli.Value;
 import io.raftctl.output.Text;
 import io.raftd.keys.KeyRange;
 import java.nio.charset.StandardCharsets;
@@ -13,47 +17,54 @@ import org.jspecify.annotations.Nullable;
 final class KeyArguments {
     private static final byte[] ZERO = {0};
 
-    private String key = "";
-    private @Nullable String end;
-    private boolean prefix;
-    private boolean fromKey;
+    private final Value<String> key;
+    private final Option<String> end;
+    private final Flag prefix;
+    private final Flag fromKey;
+    private final Flag force;
 
-    void describe(Syntax syntax) {
-        syntax.parameter("KEY")
-                .about("the key, or the first of the keys")
-                .takes(String.class, typed -> key = typed);
-        syntax.optionalParameter("END")
-                .about("the first key after the range")
-                .takes(String.class, typed -> end = typed);
-        syntax.option("--prefix").about("all keys that start with KEY").flag(on -> prefix = on);
-        syntax.option("--from-key").about("KEY and all keys after it").flag(on -> fromKey = on);
-        // The rule for all verbs reads this option.
-        syntax.option("--force")
-                .about("allow an empty KEY as a prefix, or as the start of a range")
-                .flag(on -> {});
+    KeyArguments(Syntax syntax) {
+        key = syntax.text("KEY", "the key, or the first of the keys").required();
+        end = syntax.text("END", "the first key after the range");
+        prefix = syntax.flag("--prefix", "all keys that start with KEY");
+        fromKey = syntax.flag("--from-key", "KEY and all keys after it");
+        force = syntax.flag("--force", """
+                allow an empty KEY as a prefix, or as the start of a range
+                """);
+        syntax.guard(this::checkStart);
+    }
+
+    private void checkStart() {
+        if (prefix.isSet()) {
+            EmptyValues.checkPrefix(key.get(), force);
+        } else if (fromKey.isSet() || end.get() != null) {
+            EmptyValues.checkFirstKey(key.get(), force);
+        }
     }
 
     KeyRange range() {
-        if (prefix && fromKey || end != null && (prefix || fromKey)) {
+        if (prefix.isSet() && fromKey.isSet()
+                || end.get() != null && (prefix.isSet() || fromKey.isSet())) {
             throw Failure.usage("END, --prefix and --from-key exclude each other")
                     .withNext("give only one of them");
         }
-        byte[] typed = key.getBytes(StandardCharsets.UTF_8);
+        byte[] typed = key.get().getBytes(StandardCharsets.UTF_8);
         // As in etcd, the smallest key stands for the empty one.
         byte[] first = typed.length == 0 ? ZERO : typed;
-        if (prefix || fromKey) {
-            return new KeyRange(first, prefix ? KeyRange.prefix(typed).end() : ZERO);
+        if (prefix.isSet() || fromKey.isSet()) {
+            return new KeyRange(first, prefix.isSet() ? KeyRange.prefix(typed).end() : ZERO);
         }
-        if (end == null) {
+        if (end.get() == null) {
             if (typed.length == 0) {
                 throw Failure.usage("the key is empty")
                         .withNext("for all keys, add --prefix --force");
             }
             return KeyRange.of(typed);
         }
-        byte[] after = end.getBytes(StandardCharsets.UTF_8);
+        byte[] after = end.get().getBytes(StandardCharsets.UTF_8);
         if (Arrays.compareUnsigned(first, after) >= 0) {
-            throw Failure.usage("END '" + end + "' does not come after KEY '" + key + "'")
+            throw Failure.usage(
+                            "END '" + end.get() + "' does not come after KEY '" + key.get() + "'")
                     .withNext("give a later END, or use --prefix or --from-key");
         }
         return new KeyRange(first, after);
@@ -62,7 +73,7 @@ final class KeyArguments {
     /** Returns the prefix that a single key looks like, or null. */
     @Nullable
     String intendedPrefix() {
-        return range().isSingle() ? TypedKey.equivalentPrefix(key) : null;
+        return range().isSingle() ? TypedKey.equivalentPrefix(key.get()) : null;
     }
 
     /** Describes a range in the terms in which it is typed. */

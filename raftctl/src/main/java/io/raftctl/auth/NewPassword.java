@@ -2,11 +2,12 @@ package io.raftctl.auth;
 
 import io.raftctl.cli.Console;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Flag;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.PasswordInput;
 import io.raftctl.cli.Syntax;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
 
 /** The options from which {@code user add} and {@code user passwd} get the password to set. */
 final class NewPassword {
@@ -15,31 +16,29 @@ final class NewPassword {
     /** The limit of bcrypt. */
     private static final int MAX_BYTES = 72;
 
-    private @Nullable Path file;
-    private boolean none;
+    private final Option<Path> file;
+    private final Flag none;
 
-    void describe(Syntax syntax) {
-        syntax.option("--new-password-file")
-                .label("FILE")
-                .about("the password to set, or - for stdin; the default is " + VARIABLE
-                        + ", or else a prompt")
-                .takes(Path.class, path -> file = path);
-        syntax.option("--no-password")
-                .about("the user logs in only with a certificate that has its name")
-                .flag(on -> none = on);
+    NewPassword(Syntax syntax) {
+        file = syntax.path("--new-password-file FILE", """
+                the password to set, or - for stdin; the default is %s, or else a prompt
+                """.formatted(VARIABLE));
+        none = syntax.flag("--no-password", """
+                the user logs in only with a certificate that has its name
+                """);
     }
 
     /** Returns whether an option says where the password comes from. */
     boolean isChosen() {
-        return none || file != null;
+        return none.isSet() || file.get() != null;
     }
 
     boolean isNone() {
-        if (none && file != null) {
+        if (none.isSet() && file.get() != null) {
             throw Failure.usage("--no-password cannot be used with --new-password-file")
                     .withNext("omit one of them");
         }
-        return none;
+        return none.isSet();
     }
 
     /** Returns the password, which is empty with {@code --no-password}. */
@@ -49,8 +48,8 @@ final class NewPassword {
         }
         String variable = console.environment().getOrDefault(VARIABLE, "");
         return checked(
-                file != null
-                        ? PasswordInput.read(console, file)
+                file.get() != null
+                        ? PasswordInput.read(console, file.get())
                         : variable.isEmpty() ? askTwice(console, user) : variable);
     }
 

@@ -1,21 +1,18 @@
 package io.raftctl.auth;
 
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl role} groups the verbs that manage roles. */
 public final class RoleCommand extends VerbGroup {
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Manage roles, which give rights to keys",
-                "The roles monitor, reader, writer, admin and root are built in.");
-        syntax.examples(
-                "raftctl role add app",
-                "raftctl role grant-permission app readwrite app/ --prefix");
+    public RoleCommand() {
+        super("""
+                Manage roles, which give rights to keys
+                The roles monitor, reader, writer, admin and root are built in.
+                $ raftctl role add app
+                $ raftctl role grant-permission app readwrite app/ --prefix
+                """);
     }
 
     @Override

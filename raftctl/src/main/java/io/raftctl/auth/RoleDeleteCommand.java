@@ -1,34 +1,35 @@
 package io.raftctl.auth;
 
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
+import io.raftctl.cli.Value;
 import io.raftd.protocol.wire.AuthChange.Action;
 import io.raftd.text.Phrases;
 
 /** {@code raftctl role delete} deletes a stored role. */
 final class RoleDeleteCommand extends ChangeVerb {
-    private String role = "";
+    private final Value<String> role = syntax.option(
+                    "ROLE", String.class, ListedAccounts::name, "the role's name")
+            .required();
 
-    @Override
-    void declare(Syntax syntax) {
-        syntax.about("Delete a role, and take it from its users");
-        syntax.parameter("ROLE")
-                .about("the role's name")
-                .takes(String.class, ListedAccounts::name, typed -> role = typed);
-        syntax.examples("raftctl role delete app");
+    RoleDeleteCommand() {
+        super(Effect.CHANGES_CLUSTER, """
+                Delete a role, and take it from its users
+                $ raftctl role delete app
+                """);
     }
 
     @Override
     Plan plan(ListedAccounts now) {
-        if (!now.isBuiltIn(role) && now.findStoredRole(role).isEmpty()) {
+        if (!now.isBuiltIn(role.get()) && now.findStoredRole(role.get()).isEmpty()) {
             return Plan.NOTHING;
         }
-        String what = "the role " + now.storedRole(role).getName();
-        now.checkKeepsRoot(role.equals(ListedAccounts.ROOT));
+        String what = "the role " + now.storedRole(role.get()).getName();
+        now.checkKeepsRoot(role.get().equals(ListedAccounts.ROOT));
         return Plan.of(
                         "delete " + what,
                         "Deleted " + what,
-                        change(Action.DELETE_ROLE).setRole(role))
-                .losing("It is granted to " + Phrases.count(now.holders(role).size(), "user")
-                        + ".");
+                        change(Action.DELETE_ROLE).setRole(role.get()))
+                .losing("It is granted to "
+                        + Phrases.count(now.holders(role.get()).size(), "user") + ".");
     }
 }

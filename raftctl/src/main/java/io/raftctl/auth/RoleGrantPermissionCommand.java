@@ -1,66 +1,62 @@
 package io.raftctl.auth;
 
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.TypedKey;
+import io.raftctl.cli.Value;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.AuthChange.Action;
 import io.raftd.protocol.wire.KeyPermission;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Step;
-
 import java.util.Locale;
 
 /** {@code raftctl role grant-permission} lets a role read or write some keys. */
 final class RoleGrantPermissionCommand extends ChangeVerb {
-    private final KeyArguments keys = new KeyArguments();
-    private String role = "";
-    private KeyPermission.Type type = KeyPermission.Type.READ;
+    private final Value<String> role = syntax.option(
+                    "ROLE", String.class, ListedAccounts::name, "the role's name")
+            .required();
+    private final Value<KeyPermission.Type> type = syntax.option(
+                    "ACCESS",
+                    KeyPermission.Type.class,
+                    RoleGrantPermissionCommand::access,
+                    "read, write or readwrite")
+            .required();
+    private final KeyArguments keys = new KeyArguments(syntax);
 
-    @Override
-    void declare(Syntax syntax) {
-        syntax.about(
-                "Let a role read or write keys",
-                "This replaces the role's permission for just the same keys. Locks are keys below"
-                        + " /raftctl/locks/, and the jobs of 'raftctl once' below /raftctl/once/.");
-        syntax.parameter("ROLE")
-                .about("the role's name")
-                .takes(String.class, ListedAccounts::name, typed -> role = typed);
-        syntax.parameter("ACCESS")
-                .about("read, write or readwrite")
-                .takes(
-                        KeyPermission.Type.class,
-                        RoleGrantPermissionCommand::access,
-                        typed -> type = typed);
-        keys.describe(syntax);
-        syntax.examples(
-                "raftctl role grant-permission app readwrite app/ --prefix",
-                "raftctl role grant-permission app read a n");
+    RoleGrantPermissionCommand() {
+        super(Effect.CHANGES_CLUSTER, """
+                Let a role read or write keys
+                This replaces the role's permission for just the same keys. Locks are keys below
+                /raftctl/locks/, and the jobs of 'raftctl once' below /raftctl/once/.
+                $ raftctl role grant-permission app readwrite app/ --prefix
+                $ raftctl role grant-permission app read a n
+                """);
     }
 
     @Override
     Plan plan(ListedAccounts now) {
         KeyRange range = keys.range();
         KeyPermission wanted = KeyPermission.newBuilder()
-                .setType(type)
+                .setType(type.get())
                 .setKeys(Txns.span(range))
                 .build();
-        KeyPermission.Type old = now.storedRole(role).getPermissionsList().stream()
+        KeyPermission.Type old = now.storedRole(role.get()).getPermissionsList().stream()
                 .filter(each -> each.getKeys().equals(wanted.getKeys()))
                 .map(KeyPermission::getType)
                 .findAny()
                 .orElse(null);
-        if (old == type) {
+        if (old == type.get()) {
             return Plan.NOTHING;
         }
-        String what =
-                "the role " + role + " " + RoleView.word(type) + " on " + KeyArguments.text(range);
+        String what = "the role " + role.get() + " " + RoleView.word(type.get()) + " on "
+                + KeyArguments.text(range);
         return Plan.of(
                         "grant " + what,
                         "Granted " + what,
-                        change(Action.GRANT_PERMISSION).setRole(role).setPermission(wanted))
+                        change(Action.GRANT_PERMISSION).setRole(role.get()).setPermission(wanted))
                 .losing(
-                        old == null || type == KeyPermission.Type.READWRITE
+                        old == null || type.get() == KeyPermission.Type.READWRITE
                                 ? null
                                 : "That replaces " + RoleView.word(old) + ".");
     }
@@ -74,8 +70,8 @@ final class RoleGrantPermissionCommand extends ChangeVerb {
                             .command(
                                     "role",
                                     "grant-permission",
-                                    role,
-                                    RoleView.word(type),
+                                    role.get(),
+                                    RoleView.word(type.get()),
                                     "--prefix",
                                     TypedKey.argument(prefix)));
         }

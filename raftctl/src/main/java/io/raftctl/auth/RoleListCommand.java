@@ -1,26 +1,26 @@
 package io.raftctl.auth;
 
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Column;
 import io.raftctl.output.Listing;
 import io.raftd.protocol.wire.AuthRead;
-
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 
 /** {@code raftctl role list} lists the built-in and the stored roles. */
-final class RoleListCommand extends Verb implements Callable<Integer> {
+final class RoleListCommand extends Verb {
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about("List the roles");
-        syntax.examples("raftctl role list", "raftctl role list -o json");
+    RoleListCommand() {
+        super(Effect.READS_CLUSTER, """
+                List the roles
+                $ raftctl role list
+                $ raftctl role list -o json
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         ListedAccounts all = AuthClient.read(globals(), AuthRead.newBuilder());
         List<String> names = new ArrayList<>(ListedAccounts.BUILT_IN);
         all.list().getRolesList().forEach(role -> names.add(role.getName()));
@@ -41,6 +41,5 @@ final class RoleListCommand extends Verb implements Callable<Integer> {
         listing.add(
                 names.stream().distinct().map(name -> RoleView.of(name, all)).toList());
         listing.end();
-        return 0;
     }
 }

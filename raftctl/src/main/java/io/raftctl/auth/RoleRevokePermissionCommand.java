@@ -1,43 +1,45 @@
 package io.raftctl.auth;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Value;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.AuthChange.Action;
 import io.raftd.protocol.wire.KeyPermission;
 import io.raftd.text.Step;
-
 import java.util.List;
 
 /** {@code raftctl role revoke-permission} takes one permission from a role. */
 final class RoleRevokePermissionCommand extends ChangeVerb {
-    private final KeyArguments keys = new KeyArguments();
-    private String role = "";
+    private final Value<String> role = syntax.option(
+                    "ROLE", String.class, ListedAccounts::name, "the role's name")
+            .required();
+    private final KeyArguments keys = new KeyArguments(syntax);
 
-    @Override
-    void declare(Syntax syntax) {
-        syntax.about("Take a permission from a role", "Name the keys just as they were granted.");
-        syntax.parameter("ROLE")
-                .about("the role's name")
-                .takes(String.class, ListedAccounts::name, typed -> role = typed);
-        keys.describe(syntax);
-        syntax.examples("raftctl role revoke-permission app app/ --prefix");
+    RoleRevokePermissionCommand() {
+        super(Effect.CHANGES_CLUSTER, """
+                Take a permission from a role
+                Name the keys just as they were granted.
+                $ raftctl role revoke-permission app app/ --prefix
+                """);
     }
 
     @Override
     Plan plan(ListedAccounts now) {
         KeyRange range = keys.range();
-        List<KeyPermission> granted = now.storedRole(role).getPermissionsList();
+        List<KeyPermission> granted = now.storedRole(role.get()).getPermissionsList();
         for (KeyPermission each : granted) {
             if (each.getKeys().equals(Txns.span(range))) {
                 String what = RoleView.word(each.getType()) + " on " + KeyArguments.text(range)
-                        + " from the role " + role;
+                        + " from the role " + role.get();
                 return Plan.of(
                                 "revoke " + what,
                                 "Revoked " + what,
-                                change(Action.REVOKE_PERMISSION).setRole(role).setPermission(each))
+                                change(Action.REVOKE_PERMISSION)
+                                        .setRole(role.get())
+                                        .setPermission(each))
                         .losing("Its users lose that right at once.");
             }
         }
@@ -47,11 +49,11 @@ final class RoleRevokePermissionCommand extends ChangeVerb {
             if (other.contains(range.key()) || range.contains(other.key())) {
                 throw new Failure(
                                 ErrorCode.NOT_FOUND,
-                                "the role '" + role + "' has a permission for "
+                                "the role '" + role.get() + "' has a permission for "
                                         + KeyArguments.text(other) + ", not for just "
                                         + KeyArguments.text(range))
                         .unchanged()
-                        .withNext(Step.run("role", "get", role));
+                        .withNext(Step.run("role", "get", role.get()));
             }
         }
         return Plan.NOTHING;

@@ -1,8 +1,9 @@
 package io.raftctl.auth;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.TypedPasswords;
+import io.raftctl.cli.Value;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.AccountList;
 import io.raftd.protocol.wire.AuthChange;
@@ -11,29 +12,24 @@ import io.raftd.text.Step;
 
 /** {@code raftctl user add} adds a user without any role. */
 final class UserAddCommand extends ChangeVerb {
-    private final NewPassword password = new NewPassword();
-    private String word = "";
+    private final Value<String> word = syntax.text("USER", "the user's name").required();
+    private final NewPassword password = new NewPassword(syntax);
 
-    @Override
-    void declare(Syntax syntax) {
-        syntax.about(
-                "Add a user",
-                "It has no right to any key until you grant it a role. As in etcdctl, USER may"
-                        + " be NAME:PASSWORD, which others can see in the list of processes.");
-        syntax.parameter("USER")
-                .about("the user's name")
-                .takes(String.class, typed -> word = typed);
-        password.describe(syntax);
-        syntax.examples(
-                "raftctl user add app",
-                "raftctl user add app --new-password-file app.txt",
-                "raftctl user add web --no-password");
+    UserAddCommand() {
+        super(Effect.ADJUSTS_CLUSTER, """
+                Add a user
+                It has no right to any key until you grant it a role. As in etcdctl, USER may be
+                NAME:PASSWORD, which others can see in the list of processes.
+                $ raftctl user add app
+                $ raftctl user add app --new-password-file app.txt
+                $ raftctl user add web --no-password
+                """);
     }
 
     @Override
     Plan plan(ListedAccounts now) {
-        String user = ListedAccounts.name(TypedPasswords.name(word));
-        if (password.isChosen() && !user.equals(word)) {
+        String user = ListedAccounts.name(TypedPasswords.name(word.get()));
+        if (password.isChosen() && !user.equals(word.get())) {
             throw Failure.usage("a password follows '" + user + ":', but an option sets it too")
                     .withNext("give only one of them");
         }
@@ -54,7 +50,7 @@ final class UserAddCommand extends ChangeVerb {
 
     @Override
     AuthChange complete(AuthChange planned) {
-        String inline = TypedPasswords.password(word);
+        String inline = TypedPasswords.password(word.get());
         return planned.toBuilder()
                 .setPassword(
                         inline == null

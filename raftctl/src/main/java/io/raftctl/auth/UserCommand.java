@@ -1,21 +1,20 @@
 package io.raftctl.auth;
 
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl user} groups the verbs that manage users. */
 public final class UserCommand extends VerbGroup {
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Manage users and their passwords",
-                "A user has the rights of all its roles. Passwords count only after"
-                        + " 'raftctl auth enable'.");
-        syntax.examples(
-                "raftctl user add app", "raftctl user grant-role app writer", "raftctl user list");
+    public UserCommand() {
+        super("""
+                Manage users and their passwords
+                A user has the rights of all its roles. Passwords count only after 'raftctl auth
+                enable'.
+                $ raftctl user add app
+                $ raftctl user grant-role app writer
+                $ raftctl user list
+                """);
     }
 
     @Override

@@ -1,30 +1,32 @@
 package io.raftctl.auth;
 
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
+import io.raftctl.cli.Value;
 import io.raftd.protocol.wire.AuthChange.Action;
 
 /** {@code raftctl user delete} deletes a user. */
 final class UserDeleteCommand extends ChangeVerb {
-    private String user = "";
+    private final Value<String> user = syntax.option(
+                    "USER", String.class, ListedAccounts::name, "the user's name")
+            .required();
 
-    @Override
-    void declare(Syntax syntax) {
-        syntax.about("Delete a user", "Its connections and watches end. Its keys stay.");
-        syntax.parameter("USER")
-                .about("the user's name")
-                .takes(String.class, ListedAccounts::name, typed -> user = typed);
-        syntax.examples("raftctl user delete app");
+    UserDeleteCommand() {
+        super(Effect.CHANGES_CLUSTER, """
+                Delete a user
+                Its connections and watches end. Its keys stay.
+                $ raftctl user delete app
+                """);
     }
 
     @Override
     Plan plan(ListedAccounts now) {
-        now.checkKeepsRoot(user.equals(ListedAccounts.ROOT));
-        return now.findUser(user).isEmpty()
+        now.checkKeepsRoot(user.get().equals(ListedAccounts.ROOT));
+        return now.findUser(user.get()).isEmpty()
                 ? Plan.NOTHING
                 : Plan.of(
-                                "delete the user " + user,
-                                "Deleted the user " + user,
-                                change(Action.DELETE_USER).setUser(user))
+                                "delete the user " + user.get(),
+                                "Deleted the user " + user.get(),
+                                change(Action.DELETE_USER).setUser(user.get()))
                         .losing("Its clients lose their access at once.");
     }
 }

@@ -1,6 +1,7 @@
 package io.raftctl.auth;
 
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
@@ -8,35 +9,32 @@ import io.raftctl.output.TextPage;
 import io.raftd.protocol.wire.AccountList;
 import io.raftd.protocol.wire.AuthRead;
 import io.raftd.text.Phrases;
-
 import java.util.List;
-import java.util.concurrent.Callable;
 
 /** {@code raftctl user get} shows a user and what its roles allow. */
-final class UserGetCommand extends Verb implements Callable<Integer> {
-    private String user = "";
+final class UserGetCommand extends Verb {
+    private final Value<String> user = syntax.option(
+                    "USER", String.class, ListedAccounts::name, "the user's name")
+            .required();
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about("Show a user and its rights", "Every user may look at itself.");
-        syntax.parameter("USER")
-                .about("the user's name")
-                .takes(String.class, ListedAccounts::name, typed -> user = typed);
-        syntax.examples("raftctl user get app");
+    UserGetCommand() {
+        super(Effect.READS_CLUSTER, """
+                Show a user and its rights
+                Every user may look at itself.
+                $ raftctl user get app
+                """);
     }
 
     @Override
-    public Integer call() {
-        ListedAccounts found = AuthClient.read(globals(), AuthRead.newBuilder().setUser(user));
-        AccountList.User stored = found.user(user);
-        globals()
-                .output()
-                .print(new Rights(
-                        stored,
-                        stored.getRolesList().stream()
-                                .map(role -> RoleView.of(role, found))
-                                .toList()));
-        return 0;
+    protected void run() {
+        ListedAccounts found =
+                AuthClient.read(globals(), AuthRead.newBuilder().setUser(user.get()));
+        AccountList.User stored = found.user(user.get());
+        print(new Rights(
+                stored,
+                stored.getRolesList().stream()
+                        .map(role -> RoleView.of(role, found))
+                        .toList()));
     }
 
     private record Rights(AccountList.User user, List<RoleView> roles) implements Document {

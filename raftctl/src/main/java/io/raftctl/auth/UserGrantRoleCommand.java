@@ -1,34 +1,34 @@
 package io.raftctl.auth;
 
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
+import io.raftctl.cli.Value;
 import io.raftd.protocol.wire.AuthChange.Action;
 
 /** {@code raftctl user grant-role} gives a user a role. */
 final class UserGrantRoleCommand extends ChangeVerb {
-    private String user = "";
-    private String role = "";
+    private final Value<String> user = syntax.option(
+                    "USER", String.class, ListedAccounts::name, "the user's name")
+            .required();
+    private final Value<String> role = syntax.option(
+                    "ROLE", String.class, ListedAccounts::name, "the role's name")
+            .required();
 
-    @Override
-    void declare(Syntax syntax) {
-        syntax.about("Give a user a role");
-        syntax.parameter("USER")
-                .about("the user's name")
-                .takes(String.class, ListedAccounts::name, typed -> user = typed);
-        syntax.parameter("ROLE")
-                .about("the role's name")
-                .takes(String.class, ListedAccounts::name, typed -> role = typed);
-        syntax.examples("raftctl user grant-role app writer");
+    UserGrantRoleCommand() {
+        super(Effect.ADJUSTS_CLUSTER, """
+                Give a user a role
+                $ raftctl user grant-role app writer
+                """);
     }
 
     @Override
     Plan plan(ListedAccounts now) {
-        now.checkRole(role);
-        String what = user + " the role " + role;
-        return now.user(user).getRolesList().contains(role)
+        now.checkRole(role.get());
+        String what = user.get() + " the role " + role.get();
+        return now.user(user.get()).getRolesList().contains(role.get())
                 ? Plan.NOTHING
                 : Plan.of(
                         "grant " + what,
                         "Granted " + what,
-                        change(Action.GRANT_ROLE).setUser(user).setRole(role));
+                        change(Action.GRANT_ROLE).setUser(user.get()).setRole(role.get()));
     }
 }

@@ -1,35 +1,36 @@
 package io.raftctl.auth;
 
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
+import io.raftctl.cli.Value;
 import io.raftd.protocol.wire.AuthChange.Action;
 
 /** {@code raftctl user revoke-role} takes a role from a user. */
 final class UserRevokeRoleCommand extends ChangeVerb {
-    private String user = "";
-    private String role = "";
+    private final Value<String> user = syntax.option(
+                    "USER", String.class, ListedAccounts::name, "the user's name")
+            .required();
+    private final Value<String> role = syntax.option(
+                    "ROLE", String.class, ListedAccounts::name, "the role's name")
+            .required();
 
-    @Override
-    void declare(Syntax syntax) {
-        syntax.about("Take a role from a user");
-        syntax.parameter("USER")
-                .about("the user's name")
-                .takes(String.class, ListedAccounts::name, typed -> user = typed);
-        syntax.parameter("ROLE")
-                .about("the role's name")
-                .takes(String.class, ListedAccounts::name, typed -> role = typed);
-        syntax.examples("raftctl user revoke-role app writer");
+    UserRevokeRoleCommand() {
+        super(Effect.CHANGES_CLUSTER, """
+                Take a role from a user
+                $ raftctl user revoke-role app writer
+                """);
     }
 
     @Override
     Plan plan(ListedAccounts now) {
-        now.checkRole(role);
-        now.checkKeepsRoot(user.equals(ListedAccounts.ROOT) && role.equals(ListedAccounts.ROOT));
-        String what = "the role " + role + " from " + user;
-        return now.user(user).getRolesList().contains(role)
+        now.checkRole(role.get());
+        now.checkKeepsRoot(
+                user.get().equals(ListedAccounts.ROOT) && role.get().equals(ListedAccounts.ROOT));
+        String what = "the role " + role.get() + " from " + user.get();
+        return now.user(user.get()).getRolesList().contains(role.get())
                 ? Plan.of(
                                 "revoke " + what,
                                 "Revoked " + what,
-                                change(Action.REVOKE_ROLE).setUser(user).setRole(role))
+                                change(Action.REVOKE_ROLE).setUser(user.get()).setRole(role.get()))
                         .losing("Its clients lose those rights at once.")
                 : Plan.NOTHING;
     }

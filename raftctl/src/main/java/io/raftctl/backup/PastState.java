@@ -29,7 +29,7 @@ public final class PastState {
      * reaches back that far, or if this machine lacks the memory.
      */
     public static Replay at(Globals globals, ClusterProbe probe, ClusterLog log, long index) {
-        return at(globals, probe, log, index, new SnapshotTimeouts().begin(globals));
+        return at(globals, probe, log, index, SnapshotTimeouts.usual(globals));
     }
 
     public static Replay at(

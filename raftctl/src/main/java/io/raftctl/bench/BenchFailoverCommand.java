@@ -2,8 +2,11 @@ package io.raftctl.bench;
 
 import io.raftctl.bench.ReadBackCheck.Verification;
 import io.raftctl.cli.Deadline;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Flag;
+import io.raftctl.cli.Option;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.playground.LocalNode;
 import io.raftd.client.LoadClient.Aim;
@@ -14,15 +17,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code raftctl bench W7}: kills or pauses the leader of a temporary cluster, and measures the
  * time until a write succeeds again.
  */
-final class BenchFailoverCommand extends Verb implements Callable<Integer> {
+final class BenchFailoverCommand extends Verb {
     private static final long TICK = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long FAULT_DELAY = TimeUnit.MILLISECONDS.toNanos(1500);
     private static final long FAULT_JITTER = TimeUnit.MILLISECONDS.toNanos(500);
@@ -42,43 +43,38 @@ final class BenchFailoverCommand extends Verb implements Callable<Integer> {
     private long acknowledged;
     private long unknown;
     private long errors;
-    private int trials = 5;
-    private boolean stop;
-    private @Nullable Path dir;
+    private final Value<Integer> trials =
+            syntax.integer("--trials N", "number of measurements (default 5)").orElse(5);
+    private final Flag stop =
+            syntax.flag("--stop", "freeze the leader (SIGSTOP) instead of killing it");
+    private final Option<Path> dir = syntax.path("--dir DIR", """
+            put the cluster below DIR (default: the temporary directory)
+            """);
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Measure the outage after a leader dies",
-                "Starts a temporary cluster and opens one connection to each node. Sends"
-                        + " 200 writes per second in total, round-robin. Then kills the leader"
-                        + " (SIGKILL). The outage ends when a write that was sent after the kill"
-                        + " succeeds.",
-                "At the end, verifies the acknowledged writes and deletes the cluster.");
-        syntax.option("--trials")
-                .label("N")
-                .about("number of measurements (default 5)")
-                .takes(Integer.class, value -> trials = value);
-        syntax.option("--stop")
-                .about("freeze the leader (SIGSTOP) instead of killing it")
-                .flag(on -> stop = on);
-        syntax.option("--dir")
-                .label("DIR")
-                .about("put the cluster below DIR (default: the temporary directory)")
-                .takes(Path.class, value -> dir = value);
-        syntax.examples("raftctl bench W7", "raftctl bench W7 --stop --trials 9 -o json");
+    BenchFailoverCommand() {
+        super(Effect.CHANGES_LOCAL, """
+                Measure the outage after a leader dies
+                Starts a temporary cluster and opens one connection to each node. Sends 200 writes
+                per second in total, round-robin. Then kills the leader (SIGKILL). The outage ends
+                when a write that was sent after the kill succeeds.
+                At the end, verifies the acknowledged writes and deletes the cluster.
+                $ raftctl bench W7
+                $ raftctl bench W7 --stop --trials 9 -o json
+                """);
     }
 
     @Override
-    public Integer call() {
-        LoadOptions.check("--trials", trials, 1, MAX_TRIALS);
+    protected void run() {
+        LoadOptions.check("--trials", trials.get(), 1, MAX_TRIALS);
         List<Long> times = new ArrayList<>();
         Verification verification;
-        try (BenchCluster cluster = BenchCluster.start(globals(), dir)) {
-            for (int trial = 1; trial <= trials; trial++) {
+        try (BenchCluster cluster = BenchCluster.start(globals(), dir.get())) {
+            for (int trial = 1; trial <= trials.get(); trial++) {
                 times.add(trial(cluster).toMillis());
-                globals().say("Trial " + trial + " of " + trials + ": " + times.getLast() + " ms");
-                if (trial < trials) {
+                globals()
+                        .say("Trial " + trial + " of " + trials.get() + ": " + times.getLast()
+                                + " ms");
+                if (trial < trials.get()) {
                     Deadline.after(SETTLING).sleep();
                 }
             }
@@ -88,7 +84,6 @@ final class BenchFailoverCommand extends Verb implements Callable<Integer> {
         }
         report(times, verification);
         LoadReport.check(verification);
-        return 0;
     }
 
     private Duration trial(BenchCluster cluster) {
@@ -98,13 +93,13 @@ final class BenchFailoverCommand extends Verb implements Callable<Integer> {
             traffic.connect(CLIENTS);
             long faultDelay = FAULT_DELAY + random.nextLong(FAULT_JITTER);
             Duration time = nextSuccess(traffic, faultDelay, () -> {
-                if (stop) {
+                if (stop.isSet()) {
                     cluster.pause(leader, true);
                 } else {
                     BenchCluster.sendKill(process);
                 }
             });
-            if (stop) {
+            if (stop.isSet()) {
                 cluster.pause(leader, false);
             } else {
                 cluster.kill(leader);
@@ -194,22 +189,20 @@ final class BenchFailoverCommand extends Verb implements Callable<Integer> {
     }
 
     private void report(List<Long> times, Verification verification) {
-        String text =
-                "median " + TimingReport.median(times) + " ms without writes after the leader was "
-                        + (stop ? "frozen" : "killed") + "\nTrials: " + Phrases.and(times) + " ms\n"
-                        + String.join("\n", LoadReport.describe(verification, false));
-        globals()
-                .output()
-                .print(new TimingReport(
-                        "W7",
-                        "failover",
-                        "Ms",
-                        times,
-                        text,
-                        json -> json.put("fault", stop ? "stop" : "kill")
-                                .put("acknowledged", acknowledged)
-                                .put("failed", errors)
-                                .put("inDoubt", unknown)
-                                .put("wrong", verification.wrong())));
+        String text = "median " + TimingReport.median(times)
+                + " ms without writes after the leader was "
+                + (stop.isSet() ? "frozen" : "killed") + "\nTrials: " + Phrases.and(times) + " ms\n"
+                + String.join("\n", LoadReport.describe(verification, false));
+        print(new TimingReport(
+                "W7",
+                "failover",
+                "Ms",
+                times,
+                text,
+                json -> json.put("fault", stop.isSet() ? "stop" : "kill")
+                        .put("acknowledged", acknowledged)
+                        .put("failed", errors)
+                        .put("inDoubt", unknown)
+                        .put("wrong", verification.wrong())));
     }
 }

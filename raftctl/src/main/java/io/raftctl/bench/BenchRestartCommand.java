@@ -1,8 +1,10 @@
 package io.raftctl.bench;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Option;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.playground.LocalNode;
 import io.raftd.client.ClientOptions;
@@ -18,17 +20,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code raftctl bench W8}: restarts a follower of a temporary cluster, and measures the time until
  * it answers a linearizable read.
  */
-final class BenchRestartCommand extends Verb implements Callable<Integer> {
+final class BenchRestartCommand extends Verb {
     private static final ByteString MARKER = ByteString.copyFromUtf8("bench/marker");
     private static final Request READ =
             Request.newBuilder().setGet(Get.newBuilder().setKey(MARKER)).build();
@@ -39,62 +39,54 @@ final class BenchRestartCommand extends Verb implements Callable<Integer> {
     private static final int MAX_ENTRIES = 1_000_000_000;
     private static final int MAX_TRIALS = 1000;
 
-    private int entries = 200_000;
-    private int trials = 3;
-    private @Nullable Path dir;
+    private final Value<Integer> entries = syntax.integer(
+                    "--entries N", "number of writes that fill the log (default 200000)")
+            .orElse(200_000);
+    private final Value<Integer> trials =
+            syntax.integer("--trials N", "number of measurements (default 3)").orElse(3);
+    private final Option<Path> dir = syntax.path("--dir DIR", """
+            put the cluster below DIR (default: the temporary directory)
+            """);
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Measure how long a node takes to start",
-                "Starts a temporary cluster and fills its log. Then kills a follower and starts"
-                        + " it again. The start is complete when the follower answers a"
-                        + " linearizable read with the latest write. Deletes the cluster at"
-                        + " the end.");
-        syntax.option("--entries")
-                .label("N")
-                .about("number of writes that fill the log (default 200000)")
-                .takes(Integer.class, value -> entries = value);
-        syntax.option("--trials")
-                .label("N")
-                .about("number of measurements (default 3)")
-                .takes(Integer.class, value -> trials = value);
-        syntax.option("--dir")
-                .label("DIR")
-                .about("put the cluster below DIR (default: the temporary directory)")
-                .takes(Path.class, value -> dir = value);
-        syntax.examples("raftctl bench W8", "raftctl bench W8 --entries 1000000 -o json");
+    BenchRestartCommand() {
+        super(Effect.CHANGES_LOCAL, """
+                Measure how long a node takes to start
+                Starts a temporary cluster and fills its log. Then kills a follower and starts it
+                again. The start is complete when the follower answers a linearizable read with the
+                latest write. Deletes the cluster at the end.
+                $ raftctl bench W8
+                $ raftctl bench W8 --entries 1000000 -o json
+                """);
     }
 
     @Override
-    public Integer call() {
-        LoadOptions.check("--entries", entries, 1, MAX_ENTRIES);
-        LoadOptions.check("--trials", trials, 1, MAX_TRIALS);
+    protected void run() {
+        LoadOptions.check("--entries", entries.get(), 1, MAX_ENTRIES);
+        LoadOptions.check("--trials", trials.get(), 1, MAX_TRIALS);
         List<Long> times = new ArrayList<>();
-        try (BenchCluster cluster = BenchCluster.start(globals(), dir)) {
+        try (BenchCluster cluster = BenchCluster.start(globals(), dir.get())) {
             fill(cluster);
-            for (int trial = 1; trial <= trials; trial++) {
+            for (int trial = 1; trial <= trials.get(); trial++) {
                 times.add(TimeUnit.NANOSECONDS.toMillis(trial(cluster)));
-                globals().say("Trial " + trial + " of " + trials + ": " + times.getLast() + " ms");
+                globals()
+                        .say("Trial " + trial + " of " + trials.get() + ": " + times.getLast()
+                                + " ms");
             }
         }
         String text = "median " + TimingReport.median(times) + " ms from start to first read, with "
                 + entryCount() + "\nTrials: " + Phrases.and(times) + " ms";
-        globals()
-                .output()
-                .print(new TimingReport(
-                        "W8", "restart", "Ms", times, text, json -> json.put("entries", entries)));
-        return 0;
+        print(new TimingReport(
+                "W8", "restart", "Ms", times, text, json -> json.put("entries", entries.get())));
     }
 
     private String entryCount() {
-        return Phrases.count(entries, "entry", "entries");
+        return Phrases.count(entries.get(), "entry", "entries");
     }
 
     private void fill(BenchCluster cluster) {
         globals().say("Writing " + entryCount() + " first");
         LoadPlan wide = BenchWorkloadCommand.plan("W3", FILL_TIME);
-        LoadPlan plan = wide.of(entries, wide.clients(), wide.size(), wide.keys());
+        LoadPlan plan = wide.of(entries.get(), wide.clients(), wide.size(), wide.keys());
         LoadResult filled = new LoadRun(globals(), cluster.reach(), plan.keys(), plan.size())
                 .apply(plan, "Writing");
         if (filled.cause() != null) {

@@ -1,6 +1,7 @@
 package io.raftctl.bench;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Flag;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.ProgressReporter;
@@ -29,18 +30,14 @@ final class BenchSession {
     private @Nullable UUID cluster;
     private @Nullable Fence fence;
     private int keys;
-    private boolean keep;
+    private final Flag keep;
     private boolean emptyValues;
 
-    BenchSession(Supplier<Globals> globals) {
+    BenchSession(Syntax syntax, Supplier<Globals> globals) {
         this.globals = globals;
-    }
-
-    void describe(Syntax syntax) {
-        syntax.option("--keep")
-                .about("leave the written keys in the cluster (default: delete them)")
-                .flag(on -> keep = on);
-        globals.get().fence().describe(syntax);
+        keep = syntax.flag("--keep", """
+                leave the written keys in the cluster (default: delete them)
+                """);
     }
 
     /**
@@ -48,7 +45,8 @@ final class BenchSession {
      * method only from the benchmark that is passed to {@link #run}.
      */
     LoadRun newRun(int keyCount, int size) {
-        LoadRun run = new LoadRun(globals.get(), reach(), cluster, fence, keyCount, size, keep);
+        LoadRun run =
+                new LoadRun(globals.get(), reach(), cluster, fence, keyCount, size, keep.isSet());
         runs.add(run);
         return run;
     }
@@ -73,7 +71,7 @@ final class BenchSession {
             stored.checkUnused(emptyValues);
             stored.checkOneCluster();
         }
-        if (keep) {
+        if (keep.isSet()) {
             globals.get().invocation().changed();
         }
         Interrupts interrupts = Interrupts.ofThisThread();
@@ -99,7 +97,9 @@ final class BenchSession {
                 && failure.code() == ErrorCode.UNKNOWN_OUTCOME;
         return new Failure(
                 unknown ? ErrorCode.UNKNOWN_OUTCOME : ErrorCode.INTERRUPTED,
-                keep ? "interrupted; writes in flight may still take effect" : "interrupted");
+                keep.isSet()
+                        ? "interrupted; writes in flight may still take effect"
+                        : "interrupted");
     }
 
     /** Cleans up after a failed benchmark, and returns the error to report. */
@@ -121,7 +121,7 @@ final class BenchSession {
     }
 
     private void cleanUp(boolean aborted) {
-        if (keep) {
+        if (keep.isSet()) {
             return;
         }
         if (runs.stream().anyMatch(LoadRun::sawAnotherRun)) {

@@ -1,8 +1,9 @@
 package io.raftctl.bench;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.TlsOptions;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.playground.PlaygroundCommand;
 import io.raftd.files.FileProblem;
@@ -14,7 +15,6 @@ import io.raftd.protocol.wire.Hello;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.tls.TlsFiles;
-
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
@@ -23,7 +23,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
@@ -31,36 +30,31 @@ import java.util.stream.Collectors;
  * {@code raftctl bench W10}: compares the running time of a {@code raftctl kv get} process with the
  * running time of a minimal Java client.
  */
-final class BenchStartupCommand extends Verb implements Callable<Integer> {
+final class BenchStartupCommand extends Verb {
     private static final String KEY = KeyPicker.key(0).toStringUtf8();
     private static final int WARMUP_RUNS = 3;
     private static final int MAX_TRIALS = 1000;
     private static final long TIMEOUT_SECONDS = 60;
 
-    private final BenchSession session = new BenchSession(this::globals);
-    private int trials = 20;
+    private final Value<Integer> trials =
+            syntax.integer("--trials N", "number of measurements (default 20)").orElse(20);
+    private final BenchSession session = new BenchSession(syntax, this::globals);
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Measure how long raftctl kv get takes",
-                "Writes one key to the cluster at --endpoints, and times raftctl kv get from"
-                        + " start to exit. For comparison, also times a minimal Java program"
-                        + " that sends one message to a node. Prints both medians and deletes"
-                        + " the key.");
-        syntax.option("--trials")
-                .label("N")
-                .about("number of measurements (default 20)")
-                .takes(Integer.class, value -> trials = value);
-        session.describe(syntax);
-        syntax.examples("raftctl bench W10", "raftctl bench W10 --trials 50 -o json");
+    BenchStartupCommand() {
+        super(Effect.CHANGES_KEYS, """
+                Measure how long raftctl kv get takes
+                Writes one key to the cluster at --endpoints, and times raftctl kv get from start to
+                exit. For comparison, also times a minimal Java program that sends one message to a
+                node. Prints both medians and deletes the key.
+                $ raftctl bench W10
+                $ raftctl bench W10 --trials 50 -o json
+                """);
     }
 
     @Override
-    public Integer call() {
-        LoadOptions.check("--trials", trials, 1, MAX_TRIALS);
+    protected void run() {
+        LoadOptions.check("--trials", trials.get(), 1, MAX_TRIALS);
         session.run(1, this::measure);
-        return 0;
     }
 
     private void measure() {
@@ -69,7 +63,7 @@ final class BenchStartupCommand extends Verb implements Callable<Integer> {
         List<String> baseline = baseline();
         List<Long> gets = new ArrayList<>();
         List<Long> baselines = new ArrayList<>();
-        for (int i = -WARMUP_RUNS; i < trials; i++) {
+        for (int i = -WARMUP_RUNS; i < trials.get(); i++) {
             long one = micros(get, globals().connection().login().asVariables());
             long other = micros(baseline, Map.of());
             if (i >= 0) {
@@ -84,16 +78,14 @@ final class BenchStartupCommand extends Verb implements Callable<Integer> {
                 Phrases.latency(TimingReport.median(gets)),
                 Phrases.latency(TimingReport.median(baselines)),
                 ratio);
-        globals()
-                .output()
-                .print(new TimingReport(
-                        "W10",
-                        "startup",
-                        "Us",
-                        gets,
-                        text,
-                        json -> json.numbers("bareTrialsUs", baselines)
-                                .put("bareMedianUs", TimingReport.median(baselines))));
+        print(new TimingReport(
+                "W10",
+                "startup",
+                "Us",
+                gets,
+                text,
+                json -> json.numbers("bareTrialsUs", baselines)
+                        .put("bareMedianUs", TimingReport.median(baselines))));
     }
 
     private List<String> get() {

@@ -1,19 +1,20 @@
 package io.raftctl.bench;
 
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
+import io.raftctl.cli.Option;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftd.text.Phrases;
 import io.raftd.units.Quantities;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
  * {@code raftctl bench W1} to {@code W6}: runs a standard workload. Its parameters are fixed so
  * that results are comparable between systems.
  */
-final class BenchWorkloadCommand extends Verb implements Callable<Integer> {
+final class BenchWorkloadCommand extends Verb {
     private static final Duration WARMUP = Duration.ofSeconds(30);
     private static final Duration DURATION = Duration.ofSeconds(6);
     private static final Duration BIG_DURATION = Duration.ofSeconds(5);
@@ -39,63 +40,59 @@ final class BenchWorkloadCommand extends Verb implements Callable<Integer> {
 
     private final String name;
 
-    private Duration warmup = WARMUP;
-    private @Nullable Duration duration;
+    private final Value<Duration> warmup =
+            syntax.duration("--warmup DURATION", """
+            how long to warm up before measuring (default 30s). W1 to W6 all use the same warm-up,
+            whatever they measure. For the first three quarters of the warm-up, 64 writes are in
+            flight. In the last quarter, one write is sent at a time
+            """).orElse(WARMUP);
+    private final Option<Duration> duration;
 
-    private final LoadOptions.Intervals intervals = new LoadOptions.Intervals();
-    private final BenchSession session = new BenchSession(this::globals);
+    private final LoadOptions.Intervals intervals;
+    private final BenchSession session;
 
     BenchWorkloadCommand(String name) {
-        this.name = name;
-    }
-
-    @Override
-    public void describe(Syntax syntax) {
         LoadPlan plan = plan(name, null);
-        syntax.about(
-                "Measure " + ABOUT.get(name),
-                "Keeps " + Phrases.count(plan.inflight(), "request") + " in flight over "
-                        + Phrases.count(plan.clients(), "connection")
-                        + " to the cluster at --endpoints. Uses " + plan.keys()
-                        + " keys that start with bench/. Each key has 20 B, and each value has "
-                        + Phrases.size(plan.size())
-                        + ". Verifies and deletes the keys at the end.");
-        syntax.option("--warmup")
-                .label("DURATION")
-                .about("how long to warm up before measuring (default 30s). W1 to W6 all use the"
-                        + " same warm-up, whatever they measure. For the first three quarters of"
-                        + " the warm-up, 64 writes are in flight. In the last quarter, one write"
-                        + " is sent at a time")
-                .takes(Duration.class, value -> warmup = value);
-        syntax.option("--duration")
-                .label("DURATION")
-                .about(
-                        plan.maxRequests() > 0
-                                ? "how long to measure; stops early after " + plan.maxRequests()
-                                        + " writes (default 5s)"
-                                : "how long to measure (default 6s). After the warm-up, the"
-                                        + " workload runs for 1 s before measuring starts")
-                .takes(Duration.class, value -> duration = value);
-        intervals.describe(syntax);
-        session.describe(syntax);
-        syntax.examples(
-                "raftctl bench " + name,
-                "raftctl bench " + name + " --warmup 60s --duration 10s -o json");
+
+        super(Effect.CHANGES_KEYS, """
+                Measure %s
+                Keeps %s in flight over %s to the cluster at --endpoints. Uses %s keys that start
+                with bench/. Each key has 20 B, and each value has %s. Verifies and deletes the keys
+                at the end.
+                $ raftctl bench %s
+                $ raftctl bench %s --warmup 60s --duration 10s -o json
+                """.formatted(
+                        ABOUT.get(name),
+                        Phrases.count(plan.inflight(), "request"),
+                        Phrases.count(plan.clients(), "connection"),
+                        plan.keys(),
+                        Phrases.size(plan.size()),
+                        name,
+                        name));
+        this.name = name;
+        duration = syntax.duration(
+                "--duration DURATION",
+                plan.maxRequests() > 0
+                        ? "how long to measure; stops early after " + plan.maxRequests()
+                                + " writes (default 5s)"
+                        : "how long to measure (default 6s). After the warm-up, the"
+                                + " workload runs for 1 s before measuring starts");
+        intervals = new LoadOptions.Intervals(syntax);
+        session = new BenchSession(syntax, this::globals);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         Duration every = intervals.check(globals());
-        LoadPlan plan = plan(name, duration).named(name);
+        LoadPlan plan = plan(name, duration.get()).named(name);
         session.run(Math.max(plan.keys(), warming(1).keys()), () -> measure(plan, every));
-        return 0;
     }
 
     private void measure(LoadPlan plan, @Nullable Duration every) {
         LoadRun load = of(plan);
         LoadRun before = plan.size() == BIG ? of(warming(1)) : load;
-        before.apply(warming(64).lasting(Quantities.fraction(warmup, 3, 4)), "Warming up");
-        before.apply(warming(1).lasting(Quantities.fraction(warmup, 1, 4)), "Warming up");
+        before.apply(warming(64).lasting(Quantities.fraction(warmup.get(), 3, 4)), "Warming up");
+        before.apply(warming(1).lasting(Quantities.fraction(warmup.get(), 1, 4)), "Warming up");
         if (!plan.writes()) {
             load.fill(plan.keys(), plan.size());
         }

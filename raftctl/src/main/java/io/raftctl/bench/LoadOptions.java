@@ -2,9 +2,11 @@ package io.raftctl.bench;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.OptionValues;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Value;
 import io.raftctl.output.OutputFormat;
 import io.raftd.text.Phrases;
 import java.time.Duration;
@@ -25,65 +27,51 @@ final class LoadOptions {
     private static final int MAX_SIZE = 16 << 20;
     private static final int MAX_RATE = 10_000_000;
 
-    private int clients = 8;
-    private @Nullable Integer inflight;
-    private @Nullable Integer rate;
-    private long size = 256;
-    private int keys = 10_000;
-    private KeyDistribution distribution = KeyDistribution.UNIFORM;
-    private @Nullable Duration warmup;
+    private final Value<Integer> clients;
+    private final Option<Integer> inflight;
+    private final Option<Integer> rate;
+    private final Value<Long> size;
+    private final Value<Integer> keys;
+    private final Value<KeyDistribution> distribution;
+    private final Option<Duration> warmup;
+    private final Value<Duration> duration;
 
-    private Duration duration = Duration.ofSeconds(10);
-
-    void describe(Syntax syntax) {
-        syntax.option("--clients")
-                .label("N")
-                .about("number of connections (default 8)")
-                .takes(Integer.class, value -> clients = value);
-        syntax.option("--inflight")
-                .label("N")
-                .about("requests in flight over all connections (default 64). With --rate, N"
-                        + " is only an upper limit (default 1024 per connection)")
-                .takes(Integer.class, value -> inflight = value);
-        syntax.option("--rate")
-                .label("N")
-                .about("send N requests per second on a fixed schedule. If a request is sent"
-                        + " late, its latency includes that delay. Without --rate, a"
-                        + " request is sent whenever another completes")
-                .takes(Integer.class, value -> rate = value);
-        syntax.option("--size")
-                .label("SIZE")
-                .about("size of a value, such as 256 or 64KiB (default 256); values under 16 B"
-                        + " cannot be fully verified")
-                .takes(Long.class, OptionValues::size, value -> size = value);
-        syntax.option("--keys")
-                .label("N")
-                .about("number of keys (default 10000)")
-                .takes(Integer.class, value -> keys = value);
-        syntax.option("--distribution")
-                .label("KIND")
-                .about("how keys are chosen: uniform, zipf or sequential (default uniform)")
-                .takes(KeyDistribution.class, value -> distribution = value);
-
-        syntax.option("--warmup")
-                .label("DURATION")
-                .about("how long to run before measuring (default: no warm-up)")
-                .takes(Duration.class, value -> warmup = value);
-        syntax.option("--duration")
-                .label("DURATION")
-                .about("how long to measure (default 10s)")
-                .takes(Duration.class, value -> duration = value);
+    LoadOptions(Syntax syntax) {
+        clients = syntax.integer("--clients N", "number of connections (default 8)")
+                .orElse(8);
+        inflight = syntax.integer("--inflight N", """
+                requests in flight over all connections (default 64). With --rate, N is only an
+                upper limit (default 1024 per connection)
+                """);
+        rate = syntax.integer("--rate N", """
+                send N requests per second on a fixed schedule. If a request is sent late, its
+                latency includes that delay. Without --rate, a request is sent whenever another
+                completes
+                """);
+        size = syntax.option("--size SIZE", Long.class, OptionValues::size, """
+                size of a value, such as 256 or 64KiB (default 256); values under 16 B cannot be
+                fully verified
+                """).orElse(256L);
+        keys = syntax.integer("--keys N", "number of keys (default 10000)").orElse(10_000);
+        distribution = syntax.option("--distribution KIND", KeyDistribution.class, """
+                how keys are chosen: uniform, zipf or sequential (default uniform)
+                """)
+                .orElse(KeyDistribution.UNIFORM);
+        warmup = syntax.duration("--warmup DURATION", """
+                how long to run before measuring (default: no warm-up)
+                """);
+        duration = syntax.duration("--duration DURATION", "how long to measure (default 10s)")
+                .orElse(Duration.ofSeconds(10));
     }
 
     /** The {@code --interval} option, which prints interim results while a load runs. */
     static final class Intervals {
-        private @Nullable Duration every;
+        private final Option<Duration> every;
 
-        void describe(Syntax syntax) {
-            SharedOptions.interval(syntax, "--every")
-                    .about("also print interim results at this interval (cannot be used with -o"
-                            + " json)")
-                    .takes(Duration.class, value -> every = value);
+        Intervals(Syntax syntax) {
+            every = SharedOptions.interval(syntax, "--every", """
+                also print interim results at this interval (cannot be used with -o json)
+                """);
         }
 
         /**
@@ -92,10 +80,10 @@ final class LoadOptions {
          */
         @Nullable
         Duration check(Globals globals) {
-            if (every != null && globals.format() == OutputFormat.JSON) {
+            if (every.get() != null && globals.format() == OutputFormat.JSON) {
                 throw Failure.usage("--interval cannot be used with -o json").withNext("-o jsonl");
             }
-            return every;
+            return every.get();
         }
     }
 
@@ -104,41 +92,42 @@ final class LoadOptions {
      * reads.
      */
     LoadPlan plan(String op, int reads, boolean stale) {
-        check("--clients", clients, 1, MAX_CLIENTS);
-        int max = clients * WINDOW;
-        int concurrency = inflight != null
-                ? inflight
-                : rate != null ? max : Math.max(clients, DEFAULT_INFLIGHT);
-        if (concurrency < clients || concurrency > max) {
+        check("--clients", clients.get(), 1, MAX_CLIENTS);
+        int max = clients.get() * WINDOW;
+        int concurrency = inflight.get() != null
+                ? inflight.get()
+                : rate.get() != null ? max : Math.max(clients.get(), DEFAULT_INFLIGHT);
+        if (concurrency < clients.get() || concurrency > max) {
             check("--inflight", concurrency, 1, MAX_CLIENTS * WINDOW);
-            int fitting = concurrency < clients ? concurrency : (concurrency + WINDOW - 1) / WINDOW;
+            int fitting =
+                    concurrency < clients.get() ? concurrency : (concurrency + WINDOW - 1) / WINDOW;
             throw Failure.usage("--inflight " + concurrency + " does not fit "
-                            + Phrases.count(clients, "connection"))
+                            + Phrases.count(clients.get(), "connection"))
                     .withDetails(List.of("each connection carries 1 to " + WINDOW + " requests"))
                     .withNext("--inflight " + concurrency + " --clients " + fitting);
         }
-        if (size < 0 || size > MAX_SIZE) {
-            throw Failure.usage("--size of " + size + " bytes is not between 0 and "
+        if (size.get() < 0 || size.get() > MAX_SIZE) {
+            throw Failure.usage("--size of " + size.get() + " bytes is not between 0 and "
                             + Phrases.size(MAX_SIZE))
                     .withNext("--size 64KiB");
         }
-        check("--keys", keys, 1, MAX_KEYS);
-        if (rate != null) {
-            check("--rate", rate, 1, MAX_RATE);
+        check("--keys", keys.get(), 1, MAX_KEYS);
+        if (rate.get() != null) {
+            check("--rate", rate.get(), 1, MAX_RATE);
         }
         return new LoadPlan(
                 op,
                 null,
                 reads,
                 stale,
-                clients,
+                clients.get(),
                 concurrency,
-                (int) size,
-                keys,
-                distribution,
-                rate,
-                warmup == null ? Duration.ZERO : warmup,
-                duration,
+                size.get().intValue(),
+                keys.get(),
+                distribution.get(),
+                rate.get(),
+                warmup.get() == null ? Duration.ZERO : warmup.get(),
+                duration.get(),
                 0);
     }
 

@@ -6,7 +6,6 @@ import io.raftd.client.ClusterMemory;
 import io.raftd.client.Login;
 import io.raftd.client.api.RaftdClient;
 import io.raftd.protocol.Endpoint;
-
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -115,7 +114,7 @@ public final class Clients {
         return new ClientOptions(
                 addresses,
                 timeout,
-                connection.dialTimeout(),
+                globals.dialTimeout(),
                 tls.credentials(),
                 connection.login().get(),
                 tls.isOff());

@@ -36,6 +36,10 @@ public final class CommandRunner {
         this.machine = machine;
     }
 
+    Verb root() {
+        return root.get();
+    }
+
     Machine machine() {
         return machine;
     }
@@ -167,8 +171,8 @@ public final class CommandRunner {
      * load those classes from the jars, which slows down every start.
      */
     public CommandLine parser(Globals globals, List<String> args) {
-        CommandSpec spec = Syntax.of(root.get().with(globals));
-        globals.describe(new Syntax(spec));
+        CommandSpec spec = root().with(globals).toSpec();
+        globals.addOptionsTo(spec);
         CommandLine line = new CommandLine(spec);
         line.setCommandName("raftctl");
         register(line, Set.of(), new ArrayDeque<>(args));
@@ -216,13 +220,11 @@ public final class CommandRunner {
     }
 
     /**
-     * Applies the {@link ParserSettings} of each verb. This must run after registration, because a
-     * verb inherits the global options only when it is attached to the root.
+     * Calls {@link Verb#adapt} of each verb. This must run after registration, because a verb
+     * inherits the global options only when it is attached to the root.
      */
     private static void adapt(CommandLine line) {
-        if (line.getCommand() instanceof ParserSettings verb) {
-            verb.adapt(line.getCommandSpec());
-        }
+        Verb.of(line.getCommandSpec()).adapt(line.getCommandSpec());
         for (CommandLine child : line.getSubcommands().values()) {
             adapt(child);
         }
@@ -239,7 +241,7 @@ public final class CommandRunner {
         if (found == null) {
             return false;
         }
-        CommandLine verb = new CommandLine(Syntax.of(found));
+        CommandLine verb = new CommandLine(found.toSpec());
         register(verb, optionsWithValue, args);
         line.addSubcommand(name, verb);
         return true;

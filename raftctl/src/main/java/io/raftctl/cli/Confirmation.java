@@ -2,7 +2,6 @@ package io.raftctl.cli;
 
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.TerminalText;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -16,27 +15,21 @@ import java.util.Locale;
 public final class Confirmation {
     private final Console console;
     private final ConnectionOptions connection;
-    private boolean yes;
+    private final Flag yes;
 
-    Confirmation(Console console, ConnectionOptions connection) {
+    Confirmation(Syntax syntax, Console console, ConnectionOptions connection) {
         this.console = console;
         this.connection = connection;
-    }
-
-    void describe(Syntax syntax) {
-        syntax.option("-y", "--yes")
-                .about("do not ask for confirmation")
-                .inherited()
-                .flag(on -> yes = on);
+        yes = syntax.flag("-y --yes", "do not ask for confirmation").inherited();
     }
 
     void inherit(Confirmation outer) {
-        yes = outer.yes;
+        yes.inherit(outer.yes);
     }
 
     /** Returns whether {@code --yes} was given. */
     public boolean isGiven() {
-        return yes;
+        return yes.isSet();
     }
 
     /**
@@ -48,7 +41,7 @@ public final class Confirmation {
      * @param details lines to print before the question
      */
     public void ask(String question, String... details) {
-        if (yes) {
+        if (isGiven()) {
             return;
         }
         if (!console.isTerminal("STDIN")) {

@@ -7,7 +7,6 @@ import io.raftd.client.Login;
 import io.raftd.protocol.Endpoint;
 import io.raftd.text.InvalidInputException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 /** The global options that say which cluster a command line talks to, and how. */
 public final class ConnectionOptions {
     private static final String DEFAULT_ENDPOINTS = "127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003";
-    private static final Duration DEFAULT_DIAL_TIMEOUT = Duration.ofSeconds(2);
 
     private final Console console;
     private final Invocation invocation;
@@ -24,61 +22,44 @@ public final class ConnectionOptions {
     private final ContextOption contexts;
     private final TlsOptions tls;
     private final LoginOptions login;
-    private @Nullable String endpoints;
-    private @Nullable UUID cluster;
-    private @Nullable Duration dialTimeout;
+    private final Option<String> endpoints;
+    private final Option<UUID> cluster;
 
     /** Shared by all commands of a shell session. */
     private ClusterMemory memory = ClusterMemory.strict();
 
     private @Nullable String memoryEndpoints;
 
-    ConnectionOptions(Console console, Invocation invocation) {
+    ConnectionOptions(Syntax syntax, Console console, Invocation invocation) {
         this.console = console;
         this.invocation = invocation;
         variables = new Variables(console);
-        contexts = new ContextOption(console);
-        tls = new TlsOptions(console, invocation, this);
-        login = new LoginOptions(console, this);
-    }
-
-    void describeAddresses(Syntax syntax) {
-        syntax.option("-e", "--endpoints")
-                .label("HOST:PORT,...")
-                .about("nodes to ask; one is enough (RAFTCTL_ENDPOINTS)")
-                .inherited()
-                .takes(String.class, list -> endpoints = list);
-        contexts.describe(syntax);
-    }
-
-    void describeDialTimeout(Syntax syntax) {
-        syntax.option("--dial-timeout")
-                .label("DURATION")
-                .about("connection timeout (default 2s)")
-                .inherited()
-                .takes(Duration.class, time -> dialTimeout = time);
-    }
-
-    void describeTrust(Syntax syntax) {
-        syntax.option("--cluster")
-                .label("CLUSTER-ID")
-                .about("refuse to talk to any other cluster")
-                .inherited()
-                .takes(UUID.class, OptionValues::cluster, id -> cluster = id);
-        tls.describe(syntax);
-        login.describe(syntax);
+        endpoints = syntax.text(
+                        "-e --endpoints HOST:PORT,...",
+                        "nodes to ask; one is enough (RAFTCTL_ENDPOINTS)")
+                .inherited();
+        contexts = new ContextOption(syntax, console);
+        Syntax trust = syntax.last();
+        cluster = trust.option(
+                        "--cluster CLUSTER-ID",
+                        UUID.class,
+                        OptionValues::cluster,
+                        "refuse to talk to any other cluster")
+                .inherited();
+        tls = new TlsOptions(trust, console, invocation, this);
+        login = new LoginOptions(trust, console, this);
     }
 
     /** Takes over the enclosing line's options, but not its cluster if the words name a context. */
     void inherit(ConnectionOptions outer, String... words) {
-        dialTimeout = outer.dialTimeout;
+
         if (!ContextOption.isAmong(words)) {
             contexts.inherit(outer.contexts);
-            endpoints = outer.endpoints;
-            cluster = outer.cluster;
+            endpoints.inherit(outer.endpoints.get());
+            cluster.inherit(outer.cluster.get());
             tls.inherit(outer.tls);
             login.inherit(outer.login);
-            memoryEndpoints = outer.endpoints;
+            memoryEndpoints = outer.endpoints.get();
             memory = outer.memory();
         }
     }
@@ -90,7 +71,7 @@ public final class ConnectionOptions {
 
     /** Returns whether {@code --endpoints} was given. Ignores {@code RAFTCTL_ENDPOINTS}. */
     public boolean hasEndpoints() {
-        return endpoints != null;
+        return endpoints.get() != null;
     }
 
     /** Returns the addresses of the nodes to contact first. */
@@ -167,7 +148,7 @@ public final class ConnectionOptions {
 
     /** Returns the endpoints without regard to contexts. */
     List<Endpoint> addresses() {
-        String text = variables.or(endpoints, "ENDPOINTS", value -> value, DEFAULT_ENDPOINTS);
+        String text = variables.or(endpoints.get(), "ENDPOINTS", value -> value, DEFAULT_ENDPOINTS);
         try {
             return Endpoint.parseList(text);
         } catch (InvalidInputException e) {
@@ -177,7 +158,7 @@ public final class ConnectionOptions {
 
     /** Returns the unparsed value of {@code --endpoints}, or null if it was not given. */
     public @Nullable String endpointsOption() {
-        return endpoints;
+        return endpoints.get();
     }
 
     public TlsOptions tls() {
@@ -190,39 +171,31 @@ public final class ConnectionOptions {
 
     /** Returns the login that this command line would have with these {@code --endpoints}. */
     public @Nullable Login loginAt(String addresses) {
-        ConnectionOptions there = new ConnectionOptions(console, invocation);
+        ConnectionOptions there = new ConnectionOptions(new Syntax(), console, invocation);
         there.inherit(this);
-        there.endpoints = addresses;
+        there.endpoints.set(addresses);
         return there.login.get();
     }
 
     /** Returns whether {@code --cluster} was given. Ignores {@code RAFTCTL_CLUSTER}. */
     public boolean hasCluster() {
-        return cluster != null;
+        return cluster.get() != null;
     }
 
     /** Returns the id of the required cluster, or null if any cluster is accepted. */
     public @Nullable UUID cluster() {
-        return cluster != null ? cluster : variables.get("CLUSTER", OptionValues::cluster);
-    }
-
-    public Duration dialTimeout() {
-        return variables.or(
-                dialTimeout, "DIAL_TIMEOUT", OptionValues::duration, DEFAULT_DIAL_TIMEOUT);
-    }
-
-    /** Sets the connection timeout of this command, unless the user has chosen one. */
-    public void preferDialTimeout(Duration preferred) {
-        dialTimeout = variables.or(dialTimeout, "DIAL_TIMEOUT", OptionValues::duration, preferred);
+        return cluster.get() != null
+                ? cluster.get()
+                : variables.get("CLUSTER", OptionValues::cluster);
     }
 
     /** Returns what clients have learned about the cluster. */
     public synchronized ClusterMemory memory() {
         // If a command in the shell names its own endpoints, they may belong to a different
         // cluster. Such a command must not use the shared cache.
-        if (!Objects.equals(endpoints, memoryEndpoints)) {
+        if (!Objects.equals(endpoints.get(), memoryEndpoints)) {
             memory = ClusterMemory.strict();
-            memoryEndpoints = endpoints;
+            memoryEndpoints = endpoints.get();
         }
         return memory;
     }

@@ -8,7 +8,6 @@ import io.raftd.text.InvalidInputException;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,32 +19,26 @@ import org.jspecify.annotations.Nullable;
  * recognizes a production cluster even if the user names it only by an address. Second, raftctl
  * does not send the certificate of the user's current (default) context to a different cluster.
  */
-public final class ContextOption implements Consumer<String> {
+public final class ContextOption {
     private static final String NODE_FILES = "/run/raftd/raftctl.toml:/etc/raftd/raftd.toml";
 
     private final Console console;
-    private @Nullable String name;
+    private final Option<String> name;
     private @Nullable ClusterContext given;
     private @Nullable ContextFile file;
     private boolean fileSought;
     private @Nullable ClusterContext installed;
     private boolean nodeSought;
 
-    ContextOption(Console console) {
+    ContextOption(Syntax syntax, Console console) {
         this.console = console;
+        name = syntax.text("--context CONTEXT", "named cluster to use (RAFTCTL_CONTEXT)")
+                .inherited();
     }
 
-    void describe(Syntax syntax) {
-        syntax.option("--context")
-                .label("CONTEXT")
-                .about("named cluster to use (RAFTCTL_CONTEXT)")
-                .inherited()
-                .takes(String.class, this);
-    }
-
-    @Override
-    public void accept(String typed) {
-        name = typed;
+    /** Selects a context, as {@code --context} does. */
+    public void choose(String typed) {
+        name.set(typed);
     }
 
     /** Returns whether the words of an unparsed command line include {@code --context}. */
@@ -64,7 +57,7 @@ public final class ContextOption implements Consumer<String> {
      */
     void inherit(ContextOption outer) {
         synchronized (outer) {
-            name = outer.name;
+            name.inherit(outer.name.get());
             file = outer.file;
             fileSought = outer.fileSought;
             installed = outer.installed;
@@ -82,17 +75,17 @@ public final class ContextOption implements Consumer<String> {
      * precedence over environment variables.
      */
     public boolean isExplicit() {
-        return name != null && !name.equals(ContextFile.NONE) || given != null;
+        return name.get() != null && !name.get().equals(ContextFile.NONE) || given != null;
     }
 
     /** Works like {@link #isExplicit}, but {@code --context none} counts too. */
     boolean isChosenByOption() {
-        return name != null || given != null;
+        return name.get() != null || given != null;
     }
 
     /** Returns the words of the option, or none if the user did not type it. */
     public List<String> typedWords() {
-        return name == null ? List.of() : List.of("--context", name);
+        return name.get() == null ? List.of() : List.of("--context", name.get());
     }
 
     /** Returns the user's contexts. */
@@ -137,8 +130,8 @@ public final class ContextOption implements Consumer<String> {
      */
     public synchronized String currentName() {
         String variable = console.environment().getOrDefault("RAFTCTL_CONTEXT", "");
-        return name != null
-                ? name
+        return name.get() != null
+                ? name.get()
                 : !variable.isEmpty() ? variable : hasFile() ? file().current() : ContextFile.NONE;
     }
 
@@ -149,7 +142,7 @@ public final class ContextOption implements Consumer<String> {
         }
         String current = currentName();
         boolean none = current.equals(ContextFile.NONE);
-        if (!none && (name != null || !connection.hasAddresses())) {
+        if (!none && (name.get() != null || !connection.hasAddresses())) {
             return file().get(current);
         }
         ClusterContext node = installed(connection);

@@ -33,9 +33,7 @@ record ErrorReporter(Globals globals) {
         } else if (failure.next().contains(GeneralSteps.CHECK_ENDPOINTS)) {
             failure = withSourceOfEndpoints(failure);
         }
-        if (verb.userObject() instanceof Verb failed) {
-            failed.failed(failure);
-        }
+        Verb.of(verb).failed(failure);
         return report(failure);
     }
 

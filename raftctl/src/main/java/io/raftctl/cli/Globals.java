@@ -7,6 +7,9 @@ import io.raftd.text.Step;
 import io.raftd.text.TerminalText;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ScopeType;
 
 /**
  * What every verb receives: the global options of its command line, and the output that they
@@ -29,6 +32,9 @@ public final class Globals {
     /** How long work that grows with the data may go without progress, by default. */
     public static final Duration STALL_TIMEOUT = Duration.ofSeconds(30);
 
+    private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(2);
+
+    private final Syntax syntax = new Syntax();
     private final Console console;
     private final Variables variables;
     private final CommandRunner runner;
@@ -37,11 +43,12 @@ public final class Globals {
     private final Confirmation confirmation;
     private final LockFence fence;
     private InterruptNotice interruptNotice = new InterruptNotice();
-    private @Nullable OutputFormat format;
-    private @Nullable Duration timeout;
-    private boolean noHeaders;
-    private @Nullable Color color;
-    private boolean quiet;
+    private final Option<OutputFormat> format;
+    private final Option<Duration> timeout;
+    private final Option<Duration> dialTimeout;
+    private final Flag noHeaders;
+    private final Option<Color> color;
+    private final Flag quiet;
     private @Nullable Output output;
     private @Nullable DelayedProgress delayed;
 
@@ -54,49 +61,37 @@ public final class Globals {
         this.runner = runner;
         this.invocation = invocation;
         variables = new Variables(console);
-        connection = new ConnectionOptions(console, invocation);
-        confirmation = new Confirmation(console, connection);
+        connection = new ConnectionOptions(syntax, console, invocation);
+        format = formatOption("-o --output FORMAT", "table, wide, json or jsonl (default table)");
+        formatOption("-w --write-out FORMAT", "alias for --output (etcdctl compatible)")
+                .aliasOf(format);
+        confirmation = new Confirmation(syntax, console, connection);
+        quiet = syntax.flag("-q --quiet", "print only results, warnings and errors")
+                .inherited();
+        timeout = syntax.duration(
+                        "--timeout DURATION", "how long to try, such as 2s or 1m (default 5s)")
+                .inherited();
+        dialTimeout = syntax.duration("--dial-timeout DURATION", "connection timeout (default 2s)")
+                .inherited();
+        noHeaders = syntax.flag("--no-headers", "print tables without headers").inherited();
+        color = syntax.option("--color WHEN", Color.class, "auto, always or never")
+                .inherited();
         fence = new LockFence(console.environment(), connection);
     }
 
-    void describe(Syntax syntax) {
-        connection.describeAddresses(syntax);
+    private Option<OutputFormat> formatOption(String usage, String about) {
+        return syntax.option(usage, OutputFormat.class, OptionValues::format, about)
+                .inherited();
+    }
 
-        syntax.option("-o", "--output")
-                .label("FORMAT")
-                .about("table, wide, json or jsonl (default table)")
-                .inherited()
-                .takes(OutputFormat.class, OptionValues::format, as -> format = as);
-        syntax.option("-w", "--write-out")
-                .label("FORMAT")
-                .about("alias for --output (etcdctl compatible)")
-                .inherited()
-                .takes(OutputFormat.class, OptionValues::format, as -> format = as);
-        confirmation.describe(syntax);
-        syntax.option("-q", "--quiet")
-                .about("print only results, warnings and errors")
-                .inherited()
-                .flag(on -> quiet = on);
-        syntax.option("--timeout")
-                .label("DURATION")
-                .about("how long to try, such as 2s or 1m (default 5s)")
-                .inherited()
-                .takes(Duration.class, time -> timeout = time);
-        connection.describeDialTimeout(syntax);
-        syntax.option("--no-headers")
-                .about("print tables without headers")
-                .inherited()
-                .flag(on -> noHeaders = on);
-        syntax.option("--color")
-                .label("WHEN")
-                .about("auto, always or never")
-                .inherited()
-                .takes(Color.class, OptionValues::color, when -> color = when);
-        connection.describeTrust(syntax);
-        syntax.option("-h", "--help")
-                .about("show this help, or the help of a verb")
-                .inherited()
-                .help();
+    void addOptionsTo(CommandSpec root) {
+        syntax.addTo(root);
+        root.addOption(OptionSpec.builder("-h", "--help")
+                .description("show this help, or the help of a verb")
+                .scopeType(ScopeType.INHERIT)
+                .type(boolean.class)
+                .usageHelp(true)
+                .build());
     }
 
     /**
@@ -125,11 +120,12 @@ public final class Globals {
         line.connection.inherit(connection, words);
         line.confirmation.inherit(confirmation);
         line.interruptNotice = interruptNotice;
-        line.format = format;
-        line.timeout = timeout;
-        line.noHeaders = noHeaders;
-        line.color = color;
-        line.quiet = quiet;
+        line.format.inherit(format.get());
+        line.timeout.inherit(timeout.get());
+        line.dialTimeout.inherit(dialTimeout.get());
+        line.noHeaders.inherit(noHeaders);
+        line.color.inherit(color.get());
+        line.quiet.inherit(quiet);
         return line;
     }
 
@@ -174,8 +170,8 @@ public final class Globals {
     /** Returns standard output, set up for the selected format. */
     public Output output() {
         if (output == null) {
-            TextStyle style =
-                    new TextStyle(format() == OutputFormat.WIDE, !noHeaders, colors("STDOUT"));
+            TextStyle style = new TextStyle(
+                    format() == OutputFormat.WIDE, !noHeaders.isSet(), colors("STDOUT"));
             output = new Output(console.out(), format(), style);
             output.beforeWriting(this::clearProgress, console.isTerminal("STDOUT"));
             Invocation.Listener listener = invocation.listener();
@@ -188,7 +184,7 @@ public final class Globals {
 
     /** Returns the selected output format. */
     public OutputFormat format() {
-        return variables.or(format, "OUTPUT", OptionValues::format, OutputFormat.TABLE);
+        return variables.or(format.get(), "OUTPUT", OptionValues::format, OutputFormat.TABLE);
     }
 
     /**
@@ -196,8 +192,8 @@ public final class Globals {
      * failed.
      */
     boolean wantsJson() {
-        if (format != null) {
-            return format.isJson();
+        if (format.get() != null) {
+            return format.get().isJson();
         }
         String[] args = invocation.arguments().toArray(String[]::new);
         for (int i = 0; i < args.length && !args[i].equals("--"); i++) {
@@ -217,7 +213,7 @@ public final class Globals {
 
     /** Returns whether to use colours on a stream, such as {@code STDOUT}. */
     public boolean colors(String stream) {
-        return switch (variables.or(color, "COLOR", OptionValues::color, Color.AUTO)) {
+        return switch (variables.or(color.get(), "COLOR", OptionValues::color, Color.AUTO)) {
             case ALWAYS -> true;
             case NEVER -> false;
             case AUTO ->
@@ -228,12 +224,25 @@ public final class Globals {
 
     /** Returns the timeout that the user set, or {@code fallback} if there is none. */
     public Duration timeout(Duration fallback) {
-        return variables.or(timeout, "TIMEOUT", OptionValues::duration, fallback);
+        return variables.or(timeout.get(), "TIMEOUT", OptionValues::duration, fallback);
     }
 
     /** Returns whether the user has set a timeout. */
     public boolean hasTimeout() {
-        return timeout != null || variables.get("TIMEOUT", OptionValues::duration) != null;
+        return timeout.get() != null || variables.get("TIMEOUT", OptionValues::duration) != null;
+    }
+
+    public Duration dialTimeout() {
+        return dialTimeout(DIAL_TIMEOUT);
+    }
+
+    /** Sets the connection timeout of this command, unless the user has chosen one. */
+    public void preferDialTimeout(Duration preferred) {
+        dialTimeout.inherit(dialTimeout(preferred));
+    }
+
+    private Duration dialTimeout(Duration fallback) {
+        return variables.or(dialTimeout.get(), "DIAL_TIMEOUT", OptionValues::duration, fallback);
     }
 
     /** Flushes the output and waits between two polls. Throws a failure if interrupted. */
@@ -244,7 +253,7 @@ public final class Globals {
 
     /** Prints an informational message to standard error, unless {@code --quiet} is set. */
     public void say(String message) {
-        if (!quiet) {
+        if (!quiet.isSet()) {
             warn(message);
         }
     }
@@ -254,7 +263,7 @@ public final class Globals {
      * with JSON, because scripts then parse the whole of standard error as the error.
      */
     public void warn(String message) {
-        if (!quiet || !format().isJson()) {
+        if (!quiet.isSet() || !format().isJson()) {
             clearProgress();
             console.err().println(TerminalText.escape(message));
         }
@@ -290,7 +299,10 @@ public final class Globals {
     private ProgressReporter reporter(Runnable beforeShowing) {
         boolean terminal = console.isTerminal("STDERR");
         ProgressReporter reporter = new ProgressReporter(
-                console.err(), terminal, quiet || !terminal && format().isJson(), beforeShowing);
+                console.err(),
+                terminal,
+                quiet.isSet() || !terminal && format().isJson(),
+                beforeShowing);
         if (terminal) {
             interruptNotice.watch(reporter, machine());
         }

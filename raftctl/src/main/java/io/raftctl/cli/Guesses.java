@@ -3,8 +3,6 @@ package io.raftctl.cli;
 import io.raftd.text.Spelling;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -17,43 +15,6 @@ import picocli.CommandLine.Model.CommandSpec;
  * @param accepted returns a line as it would run, or null if it does not parse
  */
 record Guesses(TypedLine line, Function<List<String>, @Nullable TypedLine> accepted) {
-    /** The verbs that change something, but take nothing away. */
-    static final Set<String> HARMLESS = Set.of(
-            "kv put",
-            "kv cas",
-            "kv incr",
-            "member add",
-            "member promote",
-            "leader transfer",
-            "leader step-down",
-            "snapshot take",
-            "snapshot save",
-            "playground",
-            "playground up",
-            "playground status",
-            "playground env",
-            "playground start",
-            "playground resume",
-            "playground heal",
-            "trace put",
-            "lock",
-            "elect",
-            "once",
-            "tls init",
-            "tls node",
-            "tls client",
-            "user add",
-            "user grant-role",
-            "role add",
-            "recover plan",
-            "drill list",
-            "context list",
-            "context add",
-            "context use",
-            "completion",
-            "version",
-            "help");
-
     /**
      * Looks for the word in the groups below, then for a verb with a similar spelling, and then for
      * a file that tells the purpose.
@@ -84,16 +45,10 @@ record Guesses(TypedLine line, Function<List<String>, @Nullable TypedLine> accep
     private void suggest(TypedLine guess, List<String> next) {
         TypedLine valid = accepted.apply(guess.args());
         CommandSpec verb = (valid == null ? guess : valid).verb();
-        boolean harmless = isHarmless(verb);
+        boolean harmless = !Verb.of(verb).effect().takesAway();
         if (valid != null || harmless) {
             next.add((next.isEmpty() ? "" : "or: ")
                     + (valid != null && harmless ? valid : verb.qualifiedName() + " --help"));
         }
-    }
-
-    private static boolean isHarmless(CommandSpec verb) {
-        return !(verb.userObject() instanceof Callable)
-                || !EmptyValues.changes(verb)
-                || HARMLESS.contains(verb.qualifiedName().substring("raftctl ".length()));
     }
 }

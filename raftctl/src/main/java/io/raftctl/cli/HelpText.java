@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.ArgGroupSpec;
 import picocli.CommandLine.Model.ArgSpec;
@@ -68,7 +67,7 @@ public final class HelpText {
     private static String usage(CommandSpec spec, List<String> otherOptions) {
         List<String> words = new ArrayList<>(List.of(spec.qualifiedName()));
         if (spec.userObject() instanceof VerbGroup group) {
-            words.add(group instanceof Callable || group.usual() != null ? "[VERB]" : "VERB");
+            words.add(group.effect() != Effect.NONE || group.usual() != null ? "[VERB]" : "VERB");
         }
         for (PositionalParamSpec argument : spec.positionalParameters()) {
             boolean needsDots =
@@ -97,7 +96,7 @@ public final class HelpText {
 
     /** Returns the first line of the description, without a full stop. */
     public static String summary(CommandSpec spec) {
-        return unescape(spec.usageMessage().description()[0]).replaceFirst("[.]$", "");
+        return spec.usageMessage().description()[0].replaceFirst("[.]$", "");
     }
 
     /**
@@ -108,7 +107,7 @@ public final class HelpText {
         String[] description = spec.usageMessage().description();
         boolean midSentence = false;
         for (int i = 1; i < description.length; i++) {
-            String line = unescape(description[i]);
+            String line = description[i];
             boolean prose = !line.isEmpty() && !line.startsWith(" ");
             if (midSentence && prose) {
                 line = lines.removeLast() + " " + line;
@@ -131,12 +130,7 @@ public final class HelpText {
 
     /** Returns the example command lines. */
     public static List<String> examples(CommandSpec spec) {
-        return Stream.of(spec.usageMessage().footer()).map(HelpText::unescape).toList();
-    }
-
-    /** Removes the format specifiers that picocli expects in a help text. */
-    private static String unescape(String line) {
-        return line.replace("%n", "").replace("%%", "%");
+        return List.of(spec.usageMessage().footer());
     }
 
     /** Lists the verbs under the first heading with their summaries, and only names the others. */
@@ -172,7 +166,7 @@ public final class HelpText {
      * them.
      */
     private static CommandSpec spec(VerbGroup group, String name) {
-        return Syntax.of(Objects.requireNonNull(group.create(name)));
+        return Objects.requireNonNull(group.create(name)).toSpec();
     }
 
     private void verb() {
@@ -183,7 +177,7 @@ public final class HelpText {
         spec.positionalParameters().forEach(each -> arguments.put(each.paramLabel(), about(each)));
         table("Arguments:", arguments);
         for (ArgGroupSpec group : spec.argGroups()) {
-            options(unescape(group.heading()), group.options());
+            options(group.heading(), group.options());
         }
         options(
                 "Options:",

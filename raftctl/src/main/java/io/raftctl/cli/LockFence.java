@@ -45,7 +45,7 @@ public final class LockFence {
 
     private final Map<String, String> environment;
     private final ConnectionOptions connection;
-    private volatile boolean off;
+    private @Nullable Flag off;
 
     /** Whether a restore is committed. Its last step must not report that nothing was written. */
     private volatile boolean restored;
@@ -82,10 +82,9 @@ public final class LockFence {
     }
 
     /** Declares {@code --no-fence}, which every verb that writes keys has. */
-    public void describe(Syntax syntax) {
-        syntax.option("--no-fence")
-                .about("when run by raftctl lock, write even if the lock has been lost")
-                .flag(on -> off = on);
+    void declareOption(Syntax syntax) {
+        off = syntax.flag(
+                "--no-fence", "when run by raftctl lock, write even if the lock has been lost");
     }
 
     /** Fences the client's writes of keys, which then throw if the lock is lost. */
@@ -207,7 +206,7 @@ public final class LockFence {
         String lock = environment.getOrDefault("RAFTCTL_LOCK", "");
         String token = environment.getOrDefault("RAFTCTL_LOCK_TOKEN", "");
         String place = environment.getOrDefault(VARIABLE, "");
-        if (off || lock.isEmpty() || token.isEmpty() || place.isEmpty()) {
+        if (off != null && off.isSet() || lock.isEmpty() || token.isEmpty() || place.isEmpty()) {
             return null;
         }
         int colon = place.indexOf(':');

@@ -24,9 +24,8 @@ public final class LoginOptions {
     /** The passwords from prompts and pipes, which cannot be read again. */
     private final Map<Source, String> remembered = new HashMap<>();
 
-    private @Nullable String user;
-    private @Nullable Path file;
-    private boolean fileInherited;
+    private final Option<String> user;
+    private final Option<Path> passwordFile;
     private boolean prompts = true;
 
     /** A user, with its password or the file that has it. With neither, raftctl asks. */
@@ -35,38 +34,27 @@ public final class LoginOptions {
             @Nullable String password,
             @Nullable Path file) {}
 
-    LoginOptions(Console console, ConnectionOptions connection) {
+    LoginOptions(Syntax syntax, Console console, ConnectionOptions connection) {
         this.console = console;
         this.connection = connection;
-    }
-
-    void describe(Syntax syntax) {
-        syntax.option("--user")
-                .label("NAME")
-                .about("log in as this user (RAFTCTL_USER)")
-                .inherited()
-                .takes(String.class, name -> {
-                    user = name;
-                    file = fileInherited ? null : file;
-                });
-        syntax.option("--password-file")
-                .label("FILE")
-                .about("the user's password, instead of a prompt")
-                .inherited()
-                .takes(Path.class, path -> {
-                    file = path;
-                    fileInherited = false;
-                });
+        user = syntax.text("--user NAME", "log in as this user (RAFTCTL_USER)").inherited();
+        passwordFile = syntax.path(
+                        "--password-file FILE", "the user's password, instead of a prompt")
+                .inherited();
     }
 
     /** Uses the options and the password of an enclosing command, such as the shell. */
     void inherit(LoginOptions outer) {
         synchronized (outer) {
-            user = outer.user;
-            file = outer.file;
-            fileInherited = true;
+            user.inherit(outer.user.get());
+            passwordFile.inherit(outer.file());
             remembered.putAll(outer.remembered);
         }
+    }
+
+    /** The file of an enclosing command is not for a user whom this line names. */
+    private @Nullable Path file() {
+        return user.isTyped() && !passwordFile.isTyped() ? null : passwordFile.get();
     }
 
     /** Makes a missing password an error even on a terminal. */
@@ -77,34 +65,34 @@ public final class LoginOptions {
     /** Returns the words of the options that the user typed, without any password. */
     List<String> typedWords() {
         List<String> words = new ArrayList<>();
-        if (user != null) {
-            words.addAll(List.of("--user", TypedPasswords.name(user)));
+        if (user.get() != null) {
+            words.addAll(List.of("--user", TypedPasswords.name(user.get())));
         }
-        if (file != null && Files.isRegularFile(file)) {
-            words.addAll(List.of("--password-file", file.toString()));
+        if (file() != null && Files.isRegularFile(file())) {
+            words.addAll(List.of("--password-file", file().toString()));
         }
         return words;
     }
 
     /** Returns the typed options as the settings of a context, which holds no password. */
     public Map<String, Object> asSettings() {
-        if (user == null || user.isEmpty()) {
-            if (file != null) {
+        if (user.get() == null || user.get().isEmpty()) {
+            if (file() != null) {
                 throw Failure.usage("there is a password, but no user").withNext("--user NAME");
             }
             return Map.of();
         }
-        if (TypedPasswords.password(user) != null) {
+        if (TypedPasswords.password(user.get()) != null) {
             throw Failure.usage("a context cannot hold a password")
                     .withNext("--user NAME --password-file FILE");
         }
-        Map<String, Object> settings = new LinkedHashMap<>(Map.of("user", user));
-        if (file != null) {
-            if (!Files.isRegularFile(file)) {
-                throw Failure.usage("--password-file " + file + " is not a regular file")
+        Map<String, Object> settings = new LinkedHashMap<>(Map.of("user", user.get()));
+        if (file() != null) {
+            if (!Files.isRegularFile(file())) {
+                throw Failure.usage("--password-file " + file() + " is not a regular file")
                         .withNext("write the password to a file, and name that");
             }
-            settings.put("password-file", file.toAbsolutePath());
+            settings.put("password-file", file().toAbsolutePath());
         }
         return settings;
     }
@@ -121,8 +109,8 @@ public final class LoginOptions {
 
     /** Returns the option or the variable that names the user, or null if a context may. */
     private @Nullable String typedUser() {
-        if (user != null) {
-            return user;
+        if (user.get() != null) {
+            return user.get();
         }
         ClusterContext context = explicitContext();
         return context != null && context.user() != null ? null : variable(USER);
@@ -140,7 +128,7 @@ public final class LoginOptions {
     private Source source(String name) {
         String typed = typedUser();
         String inline = typed == null ? null : TypedPasswords.password(typed);
-        Path chosen = file != null || inline != null ? file : fileOf(explicitContext(), name);
+        Path chosen = file() != null || inline != null ? file() : fileOf(explicitContext(), name);
         if (chosen != null || inline != null) {
             return new Source(name, chosen == null ? inline : null, chosen);
         }
@@ -170,7 +158,7 @@ public final class LoginOptions {
     public synchronized @Nullable Login get() {
         String name = name();
         if (name == null) {
-            if (user == null ? file != null : user.startsWith(":")) {
+            if (user.get() == null ? file() != null : user.get().startsWith(":")) {
                 throw Failure.usage("there is a password, but no user").withNext("--user NAME");
             }
             return null;
@@ -204,7 +192,7 @@ public final class LoginOptions {
      */
     public void export(Map<String, String> variables) {
         ClusterContext context = explicitContext();
-        if (user == null && file == null && (context == null || context.user() == null)) {
+        if (user.get() == null && file() == null && (context == null || context.user() == null)) {
             return;
         }
         String name = name();

@@ -1,7 +1,6 @@
 package io.raftctl.cli;
 
 import io.raftd.text.Step;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,55 +8,53 @@ import org.jspecify.annotations.Nullable;
  * either {@code n2} or {@code --node n2}.
  */
 public final class NodeArgument {
-    private @Nullable String parameter;
-    private @Nullable String option;
+    private final Option<String> parameter;
+    private final Option<String> option;
 
     /**
      * Declares the positional parameter and the option {@code --node}. The help text shows
      * {@code fallback} as the default.
      */
-    public void describe(Syntax syntax, String fallback) {
-        describe(syntax, fallback, "");
+    public NodeArgument(Syntax syntax, String fallback) {
+        this(syntax, fallback, "");
     }
 
-    /** Works like {@link #describe(Syntax, String)}, and adds {@code more} to the help text. */
-    public void describe(Syntax syntax, String fallback, String more) {
-        syntax.optionalParameter("ID")
-                .about("id or address of the node (default: " + fallback + ")" + more)
-                .takes(String.class, value -> parameter = value);
-        SharedOptions.node(syntax)
-                .about("another way to give ID")
-                .takes(String.class, value -> option = value);
+    /** Works like {@link #NodeArgument(Syntax, String)}, and adds {@code more} to the help text. */
+    public NodeArgument(Syntax syntax, String fallback, String more) {
+        parameter =
+                syntax.text("ID", "id or address of the node (default: " + fallback + ")" + more);
+        option = SharedOptions.node(syntax, "another way to give ID");
     }
 
     /** Returns the positional parameter unchecked, or null if there is none or also a --node. */
     public @Nullable String typed() {
-        return option == null ? parameter : null;
+        return option.get() == null ? parameter.get() : null;
     }
 
     /** Drops the positional parameter, which has turned out to be something else. */
     public void forget() {
-        parameter = null;
+        parameter.set(null);
     }
 
     /** Returns the node's id or address, or null if the user named no node. */
     public @Nullable String name() {
-        if (parameter == null) {
-            return option;
+        if (parameter.get() == null) {
+            return option.get();
         }
-        if (parameter.startsWith("/") || parameter.startsWith(".")) {
-            throw Failure.usage("'" + parameter + "' is a path, not a node")
+        if (parameter.get().startsWith("/") || parameter.get().startsWith(".")) {
+            throw Failure.usage("'" + parameter.get() + "' is a path, not a node")
                     .withNext(
                             Step.of("name a node, such as n1"),
                             Step.note("to read a stopped node, use --data-dir DIR"),
                             Step.note("to write a backup, use")
                                     .command("snapshot", "save", "FILE"));
         }
-        if (option != null && !option.equals(parameter)) {
-            throw Failure.usage("two nodes are named: '" + parameter + "' and '" + option + "'")
+        if (option.get() != null && !option.get().equals(parameter.get())) {
+            throw Failure.usage("two nodes are named: '" + parameter.get() + "' and '"
+                            + option.get() + "'")
                     .withNext("name only one");
         }
-        return parameter;
+        return parameter.get();
     }
 
     /**

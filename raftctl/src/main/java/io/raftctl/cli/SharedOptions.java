@@ -1,26 +1,26 @@
 package io.raftctl.cli;
 
-import java.util.stream.Stream;
+import java.nio.file.Path;
+import java.time.Duration;
 
 /**
- * Starts the declarations of the options that several verbs have, so that one idea has one
- * spelling. A verb adds its own description. {@link ForeignCommands} knows the other spellings.
+ * Declares the options that several verbs have, so that one idea has one spelling. A verb adds its
+ * own description. {@link ForeignCommands} knows the other spellings.
  */
 public final class SharedOptions {
     private SharedOptions() {}
 
     /** Which node to work on. {@link NodeArgument} also takes it as an argument. */
-    public static Syntax.Option node(Syntax syntax) {
-        return syntax.option("--node").label("ID");
+    public static Option<String> node(Syntax syntax, String about) {
+        return syntax.text("--node ID", about);
     }
 
-    /** How many of the newest rows to show. Parse it with {@link #count}. */
-    public static Syntax.Option last(Syntax syntax) {
-        return syntax.option("--last").label("N");
+    /** How many of the newest rows to show. */
+    public static Option<Integer> last(Syntax syntax, String about) {
+        return syntax.option("--last N", Integer.class, SharedOptions::count, about);
     }
 
-    /** Parses the value of {@link #last}. */
-    public static int count(String text) {
+    private static int count(String text) {
         int count = OptionValues.smallInteger(text);
         if (count < 1) {
             throw Failure.usage("--last must be at least 1, not " + count).withNext("--last 10");
@@ -28,36 +28,49 @@ public final class SharedOptions {
         return count;
     }
 
-    /** To keep showing. {@code released} is the name that the verb's help has always listed. */
-    public static Syntax.Option follow(Syntax syntax, String... released) {
-        return syntax.option(names("--follow", released));
+    /** To keep showing. */
+    public static Flag follow(Syntax syntax, String about) {
+        return syntax.flag("--follow", about);
     }
 
-    /** How often to show. {@code released} is as in {@link #follow}. */
-    public static Syntax.Option interval(Syntax syntax, String... released) {
-        return syntax.option(names("--interval", released)).label("DURATION");
+    /** Works like {@link #follow(Syntax, String)}, for a verb whose help lists a second name. */
+    public static Flag follow(Syntax syntax, String alias, String about) {
+        return syntax.flag("--follow " + alias, about);
     }
 
-    public static Syntax.Option dataDirectory(Syntax syntax) {
-        return syntax.option("--data-dir").label("DIR").about("data directory of a stopped node");
+    /** How often to show. */
+    public static Option<Duration> interval(Syntax syntax, String about) {
+        return syntax.duration("--interval DURATION", about);
+    }
+
+    /** Works like {@link #interval(Syntax, String)}, for a verb whose help lists a second name. */
+    public static Option<Duration> interval(Syntax syntax, String alias, String about) {
+        return syntax.duration("--interval " + alias + " DURATION", about);
+    }
+
+    public static Option<Path> dataDirectory(Syntax syntax) {
+        return dataDirectory(syntax, "data directory of a stopped node");
+    }
+
+    public static Option<Path> dataDirectory(Syntax syntax, String about) {
+        return syntax.path("--data-dir DIR", about).offline();
     }
 
     /** A node's configuration file. */
-    public static Syntax.Option config(Syntax syntax) {
-        return syntax.option("--config").label("FILE.toml");
+    public static Option<Path> config(Syntax syntax, String about) {
+        return syntax.path("--config FILE.toml", about);
     }
 
-    public static Syntax.Option dryRun(Syntax syntax) {
-        return syntax.option("--dry-run").about("show the plan and change nothing");
+    public static Flag dryRun(Syntax syntax) {
+        return dryRun(syntax, "show the plan and change nothing");
+    }
+
+    public static Flag dryRun(Syntax syntax, String about) {
+        return syntax.flag("--dry-run", about);
     }
 
     /** Overrides the check of passwords, and no other. */
-    public static Syntax.Option insecure(Syntax syntax) {
-        return syntax.option("--insecure")
-                .about("copy keys that need a login to where they need none");
-    }
-
-    private static String[] names(String name, String... released) {
-        return Stream.concat(Stream.of(name), Stream.of(released)).toArray(String[]::new);
+    public static Flag insecure(Syntax syntax) {
+        return syntax.flag("--insecure", "copy keys that need a login to where they need none");
     }
 }

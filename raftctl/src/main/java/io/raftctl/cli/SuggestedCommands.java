@@ -12,10 +12,11 @@ import org.jspecify.annotations.Nullable;
  * message. If the user copies a suggested command, it then reaches the same cluster as the user's
  * original command.
  *
+ * @param root the top-level command, in which the suggested verbs are looked up
  * @param endpoints the value of {@code --endpoints}, or null if it was not given
  * @param options the words of {@code --context} and the TLS and login options, as typed
  */
-public record SuggestedCommands(@Nullable String endpoints, List<String> options) {
+public record SuggestedCommands(Verb root, @Nullable String endpoints, List<String> options) {
     public static SuggestedCommands of(Globals globals) {
         // The endpoints are not parsed. Parsing could fail, and this code runs while another error
         // is being reported.
@@ -24,7 +25,9 @@ public record SuggestedCommands(@Nullable String endpoints, List<String> options
         options.addAll(globals.connection().tls().typedWords());
         options.addAll(globals.connection().login().typedWords());
         return new SuggestedCommands(
-                typed == null ? null : String.join(",", TypedText.items(typed)), options);
+                globals.runner().root(),
+                typed == null ? null : String.join(",", TypedText.items(typed)),
+                options);
     }
 
     public List<Step> address(List<Step> steps) {
@@ -45,49 +48,19 @@ public record SuggestedCommands(@Nullable String endpoints, List<String> options
         // A user who lacks a role is told how an admin, who is somebody else, can grant it.
         boolean forAdmin = Collections.indexOfSubList(words, List.of("user", "grant-role")) == 0;
         int login = forAdmin ? options.indexOf("--user") : -1;
-        return needsOptions(words)
+        return !(target.isEmpty() && options.isEmpty()) && needsOptions(words)
                 ? step.command(target, login < 0 ? options : options.subList(0, login), words)
                 : step;
     }
 
-    /** Advice to run {@code restart} repeats the typed line, which has its options already. */
-    private static boolean needsOptions(List<String> command) {
+    /** Returns whether a command contacts a cluster, and lacks the options for that. */
+    private boolean needsOptions(List<String> command) {
         int end = command.indexOf("--");
         List<String> words = end < 0 ? command : command.subList(0, end);
-        if (words.isEmpty()
-                || !Collections.disjoint(
-                        words, List.of("--data-dir", "--help", "--replay", "--snapshot"))) {
-            return false;
-        }
-        String second = words.size() > 1 ? words.get(1) : "";
-        return switch (words.get(0)) {
-            case "status",
-                    "health",
-                    "doctor",
-                    "dashboard",
-                    "events",
-                    "elections",
-                    "member",
-                    "leader",
-                    "read-lease",
-                    "locks",
-                    "leases",
-                    "feature-level",
-                    "trace",
-                    "wait",
-                    "kv",
-                    "undo",
-                    "clients",
-                    "import",
-                    "export",
-                    "bench",
-                    "user",
-                    "role",
-                    "auth",
-                    "debug" -> true;
-            case "log" -> !second.equals("rebuild") && !second.equals("repair");
-            case "snapshot" -> !second.equals("inspect") && !second.equals("verify");
-            default -> false;
-        };
+        Verb verb = root.named(words);
+        return verb.effect().contactsCluster()
+                && !verb.isSuggestedAsTyped()
+                && words.stream()
+                        .noneMatch(word -> word.equals("--help") || verb.syntax.isOffline(word));
     }
 }

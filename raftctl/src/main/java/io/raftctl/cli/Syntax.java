@@ -5,307 +5,159 @@ import io.raftd.units.Quantities;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.ArgGroupSpec;
-import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.IGetter;
-import picocli.CommandLine.Model.ISetter;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ScopeType;
 
 /**
- * The builder with which a verb (a raftctl command) declares its description, options, parameters
- * and examples. The result is picocli's model of the verb.
+ * The options and parameters of a verb (a raftctl command). Each method declares one of them, and
+ * returns the object that holds its value after parsing.
  *
- * <p>The type of an option or parameter determines how its value is parsed, and what tab completion
- * suggests.
+ * <p>{@code usage} has the names of an option and the label of its value, as in {@code "-e
+ * --endpoints HOST:PORT"}. A label alone declares a positional parameter. {@code about} is the
+ * description in the help, whose line ends do not matter. The type of the value determines how it
+ * is parsed, and what tab completion suggests.
  */
 public final class Syntax {
-    private final CommandSpec spec;
-    private ArgGroupSpec.@Nullable Builder group;
-    private int parameters;
+    private final List<Option<?>> options = new ArrayList<>();
+    private final List<Runnable> guards = new ArrayList<>();
+    private final @Nullable String heading;
+    private @Nullable Syntax alternatives;
+    private @Nullable Syntax last;
 
-    Syntax(CommandSpec spec) {
-        this.spec = spec;
+    public Syntax() {
+        this(null);
     }
 
-    /** Builds picocli's model of a verb. */
-    static CommandSpec of(Verb verb) {
-        CommandSpec spec = CommandSpec.wrapWithoutInspection(verb);
-        verb.describe(new Syntax(spec));
-        return spec;
+    private Syntax(@Nullable String heading) {
+        this.heading = heading;
     }
 
-    /**
-     * Removes a global option from one verb, and starts the declaration of a new option with the
-     * same name.
-     */
-    public static Option redefine(CommandSpec spec, String name) {
-        spec.remove(spec.findOption(name));
-        return new Syntax(spec).option(name);
+    /** Declares an option without a value. */
+    public Flag flag(String names, String about) {
+        return new Flag(option(names, Boolean.class, about));
     }
 
-    /**
-     * Sets the description at the top of the help. The first line also appears in lists of verbs.
-     */
-    public void about(String... lines) {
-        spec.usageMessage().description(lines);
+    public Option<String> text(String usage, String about) {
+        return option(usage, String.class, about);
     }
 
-    /** Sets the example command lines at the end of the help. */
-    public void examples(String... lines) {
-        spec.usageMessage().footer(lines);
+    public Option<Path> path(String usage, String about) {
+        return option(usage, Path.class, about);
     }
 
-    /** Omits the verb from lists of verbs. This is for verbs that only programs call. */
-    public void hidden() {
-        spec.usageMessage().hidden(true);
+    /** Declares a duration, which must be positive. */
+    public Option<Duration> duration(String usage, String about) {
+        return option(usage, Duration.class, about);
     }
 
-    /** Replaces the description of an option that is already declared. */
-    public void redescribe(String name, String text) {
-        OptionSpec option = spec.findOption(name);
-        spec.remove(option);
-        spec.addOption(option.toBuilder().description(text).build());
+    public Option<Long> number(String usage, String about) {
+        return option(usage, Long.class, about);
     }
 
-    /**
-     * Starts the declaration of an option. Finish it with {@code flag}, {@code takes} or
-     * {@code takesAll}.
-     */
-    public Option option(String... names) {
-        return new Option(this, names);
+    public Option<Integer> integer(String usage, String about) {
+        return option(usage, Integer.class, about);
     }
 
-    /** Starts the declaration of a required positional parameter. */
-    public Parameter parameter(String label) {
-        return new Parameter(this, label, String.valueOf(parameters++), "1");
+    /** Declares a value of one of the types above, or of an enum. */
+    public <T> Option<T> option(String usage, Class<T> type, String about) {
+        return option(usage, type, new TypeParser<>(type), about);
     }
 
-    /** Starts the declaration of an optional positional parameter. */
-    public Parameter optionalParameter(String label) {
-        return new Parameter(this, label, String.valueOf(parameters++), "0..1");
+    /** Declares a value whose {@code parser} may throw an {@code InvalidInputException}. */
+    public <T> Option<T> option(
+            String usage, Class<T> type, Function<String, T> parser, String about) {
+        Option<T> option = new Option<>(usage, type, parser, about);
+        options.add(option);
+        return option;
     }
 
-    /**
-     * Starts the declaration of all remaining parameters. The user must give at least
-     * {@code minimum} values.
-     */
-    public Parameter parameters(String label, int minimum) {
-        return new Parameter(this, label, parameters++ + "..*", minimum + "..*");
+    /** Returns the place to declare the options of which the user must give exactly one. */
+    public Syntax oneOf(String heading) {
+        alternatives = new Syntax(heading);
+        return alternatives;
     }
 
-    /**
-     * Declares a group of options, of which the user must give exactly one. The callback
-     * {@code members} declares the options.
-     */
-    public void oneOf(String heading, Consumer<Syntax> members) {
-        ArgGroupSpec.Builder builder =
+    /** Returns the place to declare options that the help lists after all others. */
+    public Syntax last() {
+        if (last == null) {
+            last = new Syntax();
+        }
+        return last;
+    }
+
+    /** Adds a check of the arguments that runs before the verb, if the verb changes something. */
+    public void guard(Runnable check) {
+        guards.add(check);
+    }
+
+    /** Replaces the description of an option that a shared class has declared. */
+    public void redescribe(String name, String about) {
+        options.stream()
+                .filter(option -> option.hasName(name))
+                .findAny()
+                .orElseThrow()
+                .about(about);
+    }
+
+    /** Puts these options in the place of the global options with the same names, for one verb. */
+    public void redefineIn(CommandSpec spec) {
+        for (Option<?> option : options) {
+            OptionSpec own = option.toOptionSpec();
+            OptionSpec global = spec.findOption(own.longestName());
+            if (global != null) {
+                spec.remove(global);
+            }
+            spec.add(own);
+        }
+    }
+
+    void addTo(CommandSpec spec) {
+        if (alternatives != null) {
+            spec.addArgGroup(alternatives.toGroup());
+        }
+        for (Option<?> option : options) {
+            spec.add(
+                    option.isParameter()
+                            ? option.toParameterSpec(spec.positionalParameters().size())
+                            : option.toOptionSpec());
+        }
+        if (last != null) {
+            last.addTo(spec);
+        }
+    }
+
+    private ArgGroupSpec toGroup() {
+        ArgGroupSpec.Builder group =
                 ArgGroupSpec.builder().exclusive(true).multiplicity("1").heading(heading);
-        group = builder;
-        members.accept(this);
-        group = null;
-        spec.addArgGroup(builder.build());
+        for (Option<?> option : options) {
+            group.addArg(option.toOptionSpec());
+        }
+        return group.build();
     }
 
-    private void add(ArgSpec arg) {
-        if (group == null) {
-            spec.add(arg);
-        } else {
-            group.addArg(arg);
+    void checkGuards() {
+        for (Option<?> option : options) {
+            option.checkNarrows();
         }
-    }
-
-    /** A builder for one option. */
-    public static final class Option {
-        private final Syntax syntax;
-        private final OptionSpec.Builder option;
-
-        private Option(Syntax syntax, String... names) {
-            this.syntax = syntax;
-            option = OptionSpec.builder(names).hasInitialValue(false);
+        for (Runnable guard : guards) {
+            guard.run();
         }
-
-        /** Sets the placeholder that stands for the value in the help. */
-        public Option label(String label) {
-            option.paramLabel(label);
-            return this;
-        }
-
-        /** Sets the description in the help. */
-        public Option about(String text) {
-            option.description(text);
-            return this;
-        }
-
-        /** Makes the option mandatory. */
-        public Option required() {
-            option.required(true);
-            return this;
-        }
-
-        /** Makes the option available to all subcommands. */
-        public Option inherited() {
-            option.scopeType(ScopeType.INHERIT);
-            return this;
-        }
-
-        /** Allows several values in one argument, separated by this regular expression. */
-        public Option split(String separator) {
-            option.splitRegex(separator);
-            return this;
-        }
-
-        /** Adds the option as a flag without a value. */
-        public void flag(Consumer<Boolean> setter) {
-            option.type(boolean.class).arity("0");
-            bind(Binding.one(Boolean.class, setter));
-        }
-
-        /** Adds the option as a flag that prints the help. */
-        void help() {
-            syntax.add(option.type(boolean.class).arity("0").usageHelp(true).build());
-        }
-
-        /** Finishes the declaration. {@code setter} receives the parsed value. */
-        public <T> void takes(Class<T> type, Consumer<T> setter) {
-            takes(type, new TypeParser<>(type), setter);
-        }
-
-        /**
-         * Finishes the declaration with a custom parser. {@code parser} rejects an invalid value by
-         * throwing an {@code InvalidInputException}.
-         */
-        public <T> void takes(Class<T> type, Function<String, T> parser, Consumer<T> setter) {
-            option.type(type).converters(new ParserAdapter<>(parser));
-            bind(Binding.one(type, setter));
-        }
-
-        /**
-         * Adds the option as repeatable. After each occurrence, {@code setter} receives all values
-         * so far.
-         */
-        public <T> void takesAll(Class<T> type, Consumer<List<T>> setter) {
-            option.type(List.class).auxiliaryTypes(type).converters(converter(type));
-            bind(Binding.all(type, setter));
-        }
-
-        /** Like {@link #takesAll}, but each occurrence has two values. */
-        public void takesPairs(Consumer<List<String>> setter) {
-            option.arity("2");
-            takesAll(String.class, setter);
-        }
-
-        private void bind(Binding binding) {
-            syntax.add(option.getter(binding).setter(binding).build());
+        if (last != null) {
+            last.checkGuards();
         }
     }
 
-    /** A builder for one positional parameter. */
-    public static final class Parameter {
-        private final Syntax syntax;
-        private final PositionalParamSpec.Builder parameter;
-
-        private Parameter(Syntax syntax, String label, String index, String arity) {
-            this.syntax = syntax;
-            parameter = PositionalParamSpec.builder()
-                    .paramLabel(label)
-                    .index(index)
-                    .arity(arity)
-                    .required(!arity.startsWith("0"))
-                    .hasInitialValue(false);
-        }
-
-        /** Sets the description in the help. */
-        public Parameter about(String text) {
-            parameter.description(text);
-            return this;
-        }
-
-        /** Finishes the declaration. {@code setter} receives the parsed value. */
-        public <T> void takes(Class<T> type, Consumer<T> setter) {
-            takes(type, new TypeParser<>(type), setter);
-        }
-
-        /** Finishes the declaration with a custom parser. */
-        public <T> void takes(Class<T> type, Function<String, T> parser, Consumer<T> setter) {
-            parameter.type(type).converters(new ParserAdapter<>(parser));
-            bind(Binding.one(type, setter));
-        }
-
-        /**
-         * Adds the parameter as a list. Whenever the list grows, {@code setter} receives all values
-         * so far.
-         */
-        public <T> void takesAll(Class<T> type, Consumer<List<T>> setter) {
-            parameter.type(List.class).auxiliaryTypes(type).converters(converter(type));
-            bind(Binding.all(type, setter));
-        }
-
-        private void bind(Binding binding) {
-            syntax.add(parameter.getter(binding).setter(binding).build());
-        }
+    /** Returns whether a word is an option with which the verb reads files, and not a cluster. */
+    boolean isOffline(String word) {
+        return options.stream().anyMatch(option -> option.isOffline() && option.hasName(word))
+                || last != null && last.isOffline(word);
     }
 
-    /** Stores a value for picocli and forwards each new value to the verb. */
-    private abstract static class Binding implements IGetter, ISetter {
-        private @Nullable Object value;
-
-        static <T> Binding one(Class<T> type, Consumer<T> setter) {
-            return new Binding() {
-                @Override
-                void take(Object taken) {
-                    setter.accept(type.cast(taken));
-                }
-            };
-        }
-
-        static <T> Binding all(Class<T> type, Consumer<List<T>> setter) {
-            return new Binding() {
-                @Override
-                void take(Object taken) {
-                    List<T> values = new ArrayList<>();
-                    ((Collection<?>) taken).forEach(each -> values.add(type.cast(each)));
-                    setter.accept(values);
-                }
-            };
-        }
-
-        abstract void take(Object taken);
-
-        // The cast is safe, because picocli reads back the type that it stored.
-        @Override
-        @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
-        public <T> @Nullable T get() {
-            return (T) value;
-        }
-
-        @Override
-        @SuppressWarnings("unchecked")
-        public <T> @Nullable T set(T taken) {
-            Object former = value;
-            value = taken;
-            take(taken);
-            return (T) former;
-        }
-    }
-
-    /**
-     * Returns the standard parser for a type. Use it for an option that is built directly with
-     * picocli.
-     */
-    public static <T> ITypeConverter<T> converter(Class<T> type) {
-        return new ParserAdapter<>(new TypeParser<>(type));
-    }
-
-    /** Parses a value by its declared type, for options and parameters without a custom parser. */
+    /** Parses a value by its declared type. One class loads faster than a lambda for each type. */
     private record TypeParser<T>(Class<T> type) implements Function<String, T> {
         @Override
         public T apply(String text) {
@@ -318,13 +170,6 @@ public final class Syntax {
             if (type == Long.class) return Quantities.integer(text);
             if (type == Integer.class) return OptionValues.smallInteger(text);
             return type.isEnum() ? OptionValues.oneOf(type.getEnumConstants(), text) : text;
-        }
-    }
-
-    private record ParserAdapter<T>(Function<String, T> parser) implements ITypeConverter<T> {
-        @Override
-        public T convert(String text) {
-            return parser.apply(text);
         }
     }
 }

@@ -22,55 +22,41 @@ public final class TlsOptions {
     private final Console console;
     private final Invocation invocation;
     private final ConnectionOptions connection;
-    private @Nullable String directory;
-    private @Nullable Path ca;
-    private @Nullable Path certificate;
-    private @Nullable Path key;
+    private final Option<String> directory;
+    private final Option<Path> ca;
+    private final Option<Path> certificate;
+    private final Option<Path> key;
 
-    TlsOptions(Console console, Invocation invocation, ConnectionOptions connection) {
+    TlsOptions(
+            Syntax syntax, Console console, Invocation invocation, ConnectionOptions connection) {
         this.console = console;
         this.invocation = invocation;
         this.connection = connection;
-    }
-
-    void describe(Syntax syntax) {
-        syntax.option("--tls")
-                .label("DIR")
-                .about("certificate directory, or 'off' for no TLS")
-                .inherited()
-                .takes(String.class, text -> directory = text);
-        syntax.option("--cacert")
-                .label("FILE")
-                .about("the trusted CA, instead of DIR/ca.crt")
-                .inherited()
-                .takes(Path.class, file -> ca = file);
-        syntax.option("--cert")
-                .label("FILE")
-                .about("your certificate, instead of DIR/tls.crt")
-                .inherited()
-                .takes(Path.class, file -> certificate = file);
-        syntax.option("--key")
-                .label("FILE")
-                .about("your private key, instead of DIR/tls.key")
-                .inherited()
-                .takes(Path.class, file -> key = file);
+        directory = syntax.text("--tls DIR", "certificate directory, or 'off' for no TLS")
+                .inherited();
+        ca = syntax.path("--cacert FILE", "the trusted CA, instead of DIR/ca.crt")
+                .inherited();
+        certificate = syntax.path("--cert FILE", "your certificate, instead of DIR/tls.crt")
+                .inherited();
+        key = syntax.path("--key FILE", "your private key, instead of DIR/tls.key")
+                .inherited();
     }
 
     /** Uses the options of an enclosing command, such as the shell, as defaults. */
     void inherit(TlsOptions outer) {
-        directory = outer.directory;
-        ca = outer.ca;
-        certificate = outer.certificate;
-        key = outer.key;
+        directory.inherit(outer.directory.get());
+        ca.inherit(outer.ca.get());
+        certificate.inherit(outer.certificate.get());
+        key.inherit(outer.key.get());
     }
 
     /** Returns the words of the TLS options that the user typed. */
     public List<String> typedWords() {
         List<String> words = new ArrayList<>();
-        add(words, "--tls", directory);
-        add(words, "--cacert", ca);
-        add(words, "--cert", certificate);
-        add(words, "--key", key);
+        add(words, "--tls", directory.get());
+        add(words, "--cacert", ca.get());
+        add(words, "--cert", certificate.get());
+        add(words, "--key", key.get());
         return words;
     }
 
@@ -79,19 +65,19 @@ public final class TlsOptions {
      * name no usable certificate.
      */
     public Map<String, Object> asSettings() {
-        if (OFF.equalsIgnoreCase(directory)) {
+        if (OFF.equalsIgnoreCase(directory.get())) {
             return Map.of("tls", OFF);
         }
-        Path folder = directory == null ? null : TypedPath.parse(directory, "raftctl");
-        TlsFiles files = TlsFiles.of(folder, ca, certificate, key);
+        Path folder = directory.get() == null ? null : TypedPath.parse(directory.get(), "raftctl");
+        TlsFiles files = TlsFiles.of(folder, ca.get(), certificate.get(), key.get());
         if (files != null) {
             load(files);
         }
         Map<String, Object> settings = new LinkedHashMap<>();
         put(settings, "tls", folder);
-        put(settings, "cacert", ca);
-        put(settings, "cert", certificate);
-        put(settings, "key", key);
+        put(settings, "cacert", ca.get());
+        put(settings, "cert", certificate.get());
+        put(settings, "key", key.get());
         return settings;
     }
 
@@ -113,17 +99,17 @@ public final class TlsOptions {
      * cannot be meant as a private key, forgets the option and returns the value as typed.
      */
     public @Nullable String takeStoreKey() {
-        if (key == null
-                || certificate != null
-                || Files.isRegularFile(key)
-                || key.toString().matches(".*\\.(key|pem)|/dev/.*")) {
+        if (key.get() == null
+                || certificate.get() != null
+                || Files.isRegularFile(key.get())
+                || key.get().toString().matches(".*\\.(key|pem)|/dev/.*")) {
             return null;
         }
         List<String> words = invocation.arguments();
         for (int i = 0; i < words.size(); i++) {
             boolean separate = words.get(i).equals("--key") && i + 1 < words.size();
             if (separate || words.get(i).startsWith("--key=")) {
-                key = null;
+                key.set(null);
                 return separate ? words.get(i + 1) : words.get(i).substring("--key=".length());
             }
         }
@@ -131,12 +117,15 @@ public final class TlsOptions {
     }
 
     private boolean isOnCommandLine() {
-        return directory != null || ca != null || certificate != null || key != null;
+        return directory.get() != null
+                || ca.get() != null
+                || certificate.get() != null
+                || key.get() != null;
     }
 
     /** Returns the selected files, or null for plain connections. */
     public @Nullable TlsFiles files() {
-        if ("".equals(directory)) {
+        if ("".equals(directory.get())) {
             throw Failure.usage("--tls is empty").withNext("--tls DIR or --tls off");
         }
         if (!isTyped() && variable().isEmpty() && fileVariable("RAFTCTL_CACERT") != null) {
@@ -150,12 +139,13 @@ public final class TlsOptions {
         if (context != null) {
             return filesOf(context.tls());
         }
-        String named = directory != null ? directory : variable();
+        String named = directory.get() != null ? directory.get() : variable();
         Path chosen = named.equalsIgnoreCase(OFF)
                 ? null
                 : named.isEmpty() ? defaultDirectory() : TypedPath.parse(named, "raftctl");
-        boolean plain = OFF.equalsIgnoreCase(directory) || chosen == null && !isOnCommandLine();
-        return plain ? null : TlsFiles.of(chosen, ca, certificate, key);
+        boolean plain =
+                OFF.equalsIgnoreCase(directory.get()) || chosen == null && !isOnCommandLine();
+        return plain ? null : TlsFiles.of(chosen, ca.get(), certificate.get(), key.get());
     }
 
     /**
@@ -163,8 +153,8 @@ public final class TlsOptions {
      * a node, its own setting {@code insecure} asks for them too.
      */
     public boolean isOff() {
-        if (directory != null) {
-            return OFF.equalsIgnoreCase(directory);
+        if (directory.get() != null) {
+            return OFF.equalsIgnoreCase(directory.get());
         }
         ClusterContext context = source();
         if (context == null) {
@@ -234,9 +224,10 @@ public final class TlsOptions {
      */
     private @Nullable ClusterContext source() {
         boolean explicit = connection.contexts().isExplicit();
-        ClusterContext context = directory == null && (explicit || variable().isEmpty())
-                ? connection.context()
-                : null;
+        ClusterContext context =
+                directory.get() == null && (explicit || variable().isEmpty())
+                        ? connection.context()
+                        : null;
         if (context == null || context.tls().isEmpty()) {
             return null;
         }
@@ -249,12 +240,12 @@ public final class TlsOptions {
     }
 
     private @Nullable TlsFiles filesOf(Map<String, String> settings) {
-        boolean ownIdentity = certificate != null || key != null;
+        boolean ownIdentity = certificate.get() != null || key.get() != null;
         return TlsFiles.of(
                 path(settings.get("tls")),
-                ca != null ? ca : path(settings.get("cacert")),
-                ownIdentity ? certificate : path(settings.get("cert")),
-                ownIdentity ? key : path(settings.get("key")));
+                ca.get() != null ? ca.get() : path(settings.get("cacert")),
+                ownIdentity ? certificate.get() : path(settings.get("cert")),
+                ownIdentity ? key.get() : path(settings.get("key")));
     }
 
     private static @Nullable Path path(@Nullable String setting) {
@@ -274,7 +265,7 @@ public final class TlsOptions {
         if (files == null) {
             return null;
         }
-        if (key == null && files.key() != null && !files.key().toFile().canRead()) {
+        if (key.get() == null && files.key() != null && !files.key().toFile().canRead()) {
             ClusterContext context = source();
             if (context != null && context.name() == null) {
                 throw new Failure(

@@ -7,7 +7,6 @@ import io.raftd.files.ProgramFiles;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -54,21 +53,10 @@ final class VerbExecution {
             if (misplaced != null) {
                 throw UsageErrors.optionBeforeVerb(misplaced.longestName(), verb.getCommandSpec());
             }
-            if (verb.getCommand() instanceof Verb chosen) {
-                prepare(chosen);
-            }
-            // A user's command may change any of the keys that it is told about.
-            if (EmptyValues.changes(verb.getCommandSpec())
-                    || verb.getCommand() instanceof Verb chosen
-                            && !chosen.userCommand().isEmpty()) {
-                EmptyValues.checkPrefixes(verb.getParseResult());
-            }
-            if (verb.getCommand() instanceof Callable<?> callable) {
-                try {
-                    return (Integer) callable.call();
-                } finally {
-                    globals.clearProgress();
-                }
+            Verb chosen = Verb.of(verb.getCommandSpec());
+            prepare(chosen);
+            if (chosen.effect() != Effect.NONE) {
+                return chosen.execute();
             }
             if (args.isEmpty()) {
                 printHelp(verb.getCommandSpec());
@@ -97,7 +85,7 @@ final class VerbExecution {
             checkWordsOfHelp();
             return true;
         }
-        if (!(innermost(parsed).getCommand() instanceof Callable)) {
+        if (Verb.of(innermost(parsed).getCommandSpec()).effect() == Effect.NONE) {
             throw new MissingVerb(innermost(parsed));
         }
         return optionOfParent(parsed) == null;

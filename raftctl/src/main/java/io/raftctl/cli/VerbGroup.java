@@ -3,6 +3,7 @@ package io.raftctl.cli;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +11,21 @@ import org.jspecify.annotations.Nullable;
  * {@link #find}, one per line.
  */
 public abstract class VerbGroup extends Verb {
+    /** Creates a group that does nothing by itself. */
+    protected VerbGroup(String help) {
+        super(Effect.NONE, help);
+    }
+
+    /** Creates a group that overrides {@link #run}, for a line that names no subcommand. */
+    protected VerbGroup(Effect effect, String help) {
+        super(effect, help);
+    }
+
+    @Override
+    protected void run() {
+        throw new IllegalStateException("a group with an effect must override run");
+    }
+
     /**
      * Creates the subcommand whose name the user typed, or returns null. The help lists the
      * subcommands in the order in which this method tests their names.
@@ -34,6 +50,15 @@ public abstract class VerbGroup extends Verb {
         NameMatcher matchesNothing = new NameMatcher("");
         find(matchesNothing);
         return matchesNothing.listed;
+    }
+
+    @Override
+    final Verb named(List<String> words) {
+        Verb verb = words.isEmpty() ? null : find(new NameMatcher(words.getFirst()));
+        if (verb == null && usual() != null) {
+            return Objects.requireNonNull(find(new NameMatcher(usual())));
+        }
+        return verb == null ? this : verb.named(words.subList(1, words.size()));
     }
 
     /** Creates the subcommand with this name or alias, or returns null if there is none. */

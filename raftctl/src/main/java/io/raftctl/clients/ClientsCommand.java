@@ -1,8 +1,8 @@
 package io.raftctl.clients;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
@@ -21,11 +21,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl clients}: who uses the cluster, the busiest first. */
-public final class ClientsCommand extends Verb implements Callable<Integer> {
+public final class ClientsCommand extends Verb {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private static final Listing.Shape<ClientRate> SHAPE = new Listing.Shape<>(
@@ -51,20 +50,20 @@ public final class ClientsCommand extends Verb implements Callable<Integer> {
     /** Why a node's clients are not counted, by its name. */
     private final Map<String, String> missing = new TreeMap<>();
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Show who uses the cluster, the busiest first",
-                "Measures for a second, at all nodes and over all protocols. A client goes by"
-                        + " its user, the name in its certificate, or else its host."
-                        + " Clients are ranked by their bytes in both directions, plus 1 KiB for"
-                        + " each request and open connection, and 10 KiB for each new connection."
-                        + " This command's own connections count too.");
-        syntax.examples("raftctl clients", "raftctl clients -o json");
+    public ClientsCommand() {
+        super(Effect.READS_CLUSTER, """
+                Show who uses the cluster, the busiest first
+                Measures for a second, at all nodes and over all protocols. A client goes by its
+                user, the name in its certificate, or else its host. Clients are ranked by their
+                bytes in both directions, plus 1 KiB for each request and open connection, and 10
+                KiB for each new connection. This command's own connections count too.
+                $ raftctl clients
+                $ raftctl clients -o json
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         Map<NodeView, NodeActivity> nodes = new LinkedHashMap<>();
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
@@ -84,7 +83,6 @@ public final class ClientsCommand extends Verb implements Callable<Integer> {
             }
         }
         print(nodes);
-        return 0;
     }
 
     private @Nullable Activity ask(ClusterProbe probe, NodeView node) {

@@ -1,8 +1,10 @@
 package io.raftctl.context;
 
 import io.raftctl.cli.ConnectionOptions;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Flag;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.cli.config.ContextFile;
@@ -11,80 +13,70 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.text.ShellWord;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl context add}: saves the connection options of its command line under a name. */
-final class ContextAddCommand extends Verb implements Callable<Integer> {
-    private String name = "";
-    private boolean production;
-    private boolean force;
+final class ContextAddCommand extends Verb {
+    private final Value<String> name =
+            syntax.text("NAME", "name of the new context").required();
+    private final Flag production =
+            syntax.flag("--production", "ask for the context's name before a dangerous verb");
+    private final Flag force = syntax.flag("--force", """
+            replace a context of that name; asks if it is marked as production
+            """);
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Save the addresses and credentials of a cluster under a name",
-                "Saves --endpoints, which is required, and the options --tls, --cacert, --cert,"
-                        + " --key, --user and --password-file. Ignores environment variables, and"
-                        + " contacts no node.");
-        syntax.parameter("NAME")
-                .about("name of the new context")
-                .takes(String.class, value -> name = value);
-        syntax.option("--production")
-                .about("ask for the context's name before a dangerous verb")
-                .flag(on -> production = on);
-        syntax.option("--force")
-                .about("replace a context of that name; asks if it is marked as production")
-                .flag(on -> force = on);
-        syntax.examples(
-                "raftctl context add test -e 10.0.1.1:7001",
-                "raftctl context add prod -e db1:7001,db2:7001 --tls pki/admin --production");
+    ContextAddCommand() {
+        super(Effect.ADJUSTS_LOCAL, """
+                Save the addresses and credentials of a cluster under a name
+                Saves --endpoints, which is required, and the options --tls, --cacert, --cert,
+                --key, --user and --password-file. Ignores environment variables, and contacts no
+                node.
+                $ raftctl context add test -e 10.0.1.1:7001
+                $ raftctl context add prod -e db1:7001,db2:7001 --tls pki/admin --production
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         ContextFile file = ContextEdit.open(globals());
         Map<String, Object> settings = settings();
-        ClusterContext old = file.names().contains(name) ? file.get(name) : null;
+        ClusterContext old = file.names().contains(name.get()) ? file.get(name.get()) : null;
         if (old != null && old.production() && added(file, settings) != null) {
             ContextEdit.confirm(globals(), old, "Replace");
         }
         String result = old == null
-                ? "Added the context " + name + " to " + file.path()
-                : "Replaced the context " + name + " in " + file.path();
+                ? "Added the context " + name.get() + " to " + file.path()
+                : "Replaced the context " + name.get() + " in " + file.path();
         boolean unchanged = !ContextEdit.apply(file, now -> added(now, settings));
         if (!unchanged) {
             globals().invocation().changed();
         }
-        globals()
-                .output()
-                .print(
-                        unchanged ? "unchanged" : result,
-                        json -> json.put("name", name)
-                                .put("file", file.path().toString())
-                                .put("unchanged", unchanged));
-        if (old != null && old.production() && !production) {
+        print(
+                unchanged ? "unchanged" : result,
+                json -> json.put("name", name.get())
+                        .put("file", file.path().toString())
+                        .put("unchanged", unchanged));
+        if (old != null && old.production() && !production.isSet()) {
             globals()
-                    .warn("warning: " + name
+                    .warn("warning: " + name.get()
                             + " is no longer marked as production; --production keeps that");
         }
-        if (!file.current().equals(name)) {
-            globals().say("  next: raftctl context use " + ShellWord.of(name));
+        if (!file.current().equals(name.get())) {
+            globals().say("  next: raftctl context use " + ShellWord.of(name.get()));
         }
-        return 0;
     }
 
     private @Nullable String added(ContextFile file, Map<String, Object> settings) {
-        if (file.defines(name, settings)) {
+        if (file.defines(name.get(), settings)) {
             return null;
         }
-        if (file.names().contains(name) && !force) {
+        if (file.names().contains(name.get()) && !force.isSet()) {
             throw new Failure(
                             ErrorCode.REFUSED,
-                            "the context " + name + " exists, with other settings")
+                            "the context " + name.get() + " exists, with other settings")
                     .withNext("add --force to replace it, or choose another name");
         }
-        return file.withContext(name, settings);
+        return file.withContext(name.get(), settings);
     }
 
     private Map<String, Object> settings() {
@@ -103,7 +95,7 @@ final class ContextAddCommand extends Verb implements Callable<Integer> {
                 connection.endpoints().stream().map(Endpoint::withScheme).toList());
         settings.putAll(connection.tls().asSettings());
         settings.putAll(connection.login().asSettings());
-        if (production) {
+        if (production.isSet()) {
             settings.put("production", true);
         }
         return settings;

@@ -1,9 +1,7 @@
 package io.raftctl.context;
 
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,27 +9,26 @@ import org.jspecify.annotations.Nullable;
  * contexts. A context is a named set of connection settings for one cluster.
  */
 public final class ContextCommand extends VerbGroup {
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Switch between named clusters",
-                "Your contexts are in ~/.config/raftctl/config.toml. Use 'context add', or"
-                        + " edit the file:",
-                "",
-                "  [contexts.prod]",
-                "  endpoints = [\"10.0.0.1:7001\", \"10.0.0.2:7001\", \"10.0.0.3:7001\"]",
-                "  tls = \"~/pki/admin\"",
-                "  color = \"red\"",
-                "  production = true",
-                "",
-                "Only the key 'endpoints' is required. The key 'color' sets the colour of"
-                        + " the prompt in raftctl shell. In a production context, you confirm a"
-                        + " dangerous verb by typing the context's name.");
-        syntax.examples(
-                "raftctl context add prod -e 10.0.0.1:7001 --production",
-                "raftctl context list",
-                "raftctl context use prod",
-                "raftctl --context prod status");
+    public ContextCommand() {
+        super("""
+                Switch between named clusters
+                Your contexts are in ~/.config/raftctl/config.toml. Use 'context add', or edit the
+                file:
+
+                  [contexts.prod]
+                  endpoints = ["10.0.0.1:7001", "10.0.0.2:7001", "10.0.0.3:7001"]
+                  tls = "~/pki/admin"
+                  color = "red"
+                  production = true
+
+                Only the key 'endpoints' is required. The key 'color' sets the colour of the prompt
+                in raftctl shell. In a production context, you confirm a dangerous verb by typing
+                the context's name.
+                $ raftctl context add prod -e 10.0.0.1:7001 --production
+                $ raftctl context list
+                $ raftctl context use prod
+                $ raftctl --context prod status
+                """);
     }
 
     @Override

@@ -1,28 +1,28 @@
 package io.raftctl.context;
 
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.cli.config.ContextFile;
 import io.raftctl.output.Column;
 import io.raftctl.output.Listing;
-
 import java.util.List;
-import java.util.concurrent.Callable;
 
 /**
  * {@code raftctl context list}: prints the user's contexts and marks the current one. A context is
  * a named set of connection settings for one cluster.
  */
-final class ContextListCommand extends Verb implements Callable<Integer> {
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about("List your contexts");
-        syntax.examples("raftctl context list", "raftctl context list -o wide");
+final class ContextListCommand extends Verb {
+    ContextListCommand() {
+        super(Effect.READS_LOCAL, """
+                List your contexts
+                $ raftctl context list
+                $ raftctl context list -o wide
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         ContextFile file = globals().connection().contexts().file();
         Listing<ClusterContext> listing = globals()
                 .output()
@@ -33,7 +33,6 @@ final class ContextListCommand extends Verb implements Callable<Integer> {
             globals().say("No context is defined in " + file.path());
             globals().say("  next: raftctl context add NAME --endpoints HOST:PORT");
         }
-        return 0;
     }
 
     private static Listing.Shape<ClusterContext> shape(String current) {

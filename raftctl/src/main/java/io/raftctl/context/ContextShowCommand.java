@@ -1,6 +1,7 @@
 package io.raftctl.context;
 
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.output.Column;
@@ -11,47 +12,42 @@ import io.raftd.protocol.Endpoint;
 import io.raftd.tls.TlsFiles;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
  * {@code raftctl context show}: prints the connection settings that a command would use, and says
  * where the cluster's addresses come from.
  */
-final class ContextShowCommand extends Verb implements Callable<Integer> {
-    private @Nullable String name;
+final class ContextShowCommand extends Verb {
+    private final Option<String> name =
+            syntax.text("CONTEXT", "the context to show instead of the current one");
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Show which cluster your commands reach",
-                "Combines your options, environment and files. Contacts no node.");
-        syntax.optionalParameter("CONTEXT")
-                .about("the context to show instead of the current one")
-                .takes(String.class, value -> name = value);
-        syntax.examples("raftctl context show", "raftctl context show prod -o json");
+    ContextShowCommand() {
+        super(Effect.READS_LOCAL, """
+                Show which cluster your commands reach
+                Combines your options, environment and files. Contacts no node.
+                $ raftctl context show
+                $ raftctl context show prod -o json
+                """);
     }
 
     @Override
-    public Integer call() {
-        if (name != null) {
-            globals().connection().contexts().accept(name);
+    protected void run() {
+        if (name.get() != null) {
+            globals().connection().contexts().choose(name.get());
         }
         ClusterContext context = globals().connection().context();
         TlsFiles tls = globals().connection().tls().files();
-        globals()
-                .output()
-                .print(new Choice(
-                        context == null ? null : context.name(),
-                        globals().connection().endpoints().stream()
-                                .map(Endpoint::toString)
-                                .toList(),
-                        source(),
-                        tls == null ? null : Objects.toString(tls.certificate(), null),
-                        globals().connection().login().name(),
-                        context == null ? null : context.color(),
-                        globals().connection().production() != null));
-        return 0;
+        print(new Choice(
+                context == null ? null : context.name(),
+                globals().connection().endpoints().stream()
+                        .map(Endpoint::toString)
+                        .toList(),
+                source(),
+                tls == null ? null : Objects.toString(tls.certificate(), null),
+                globals().connection().login().name(),
+                context == null ? null : context.color(),
+                globals().connection().production() != null));
     }
 
     private String source() {

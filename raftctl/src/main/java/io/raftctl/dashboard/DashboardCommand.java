@@ -1,9 +1,12 @@
 package io.raftctl.dashboard;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Flag;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.SharedOptions;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.dashboard.model.DashboardOptions;
@@ -17,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * {@code raftctl dashboard}: checks the options and starts the terminal dashboard, on a live
  * cluster or on a recording. With {@code --once} it prints a single screen instead.
  */
-public final class DashboardCommand extends Verb implements Callable<Integer> {
+public final class DashboardCommand extends Verb {
     private static final Duration MIN_REFRESH = Duration.ofMillis(100);
     private static final Duration MAX_REFRESH = Duration.ofMinutes(1);
 
@@ -35,65 +37,50 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
     /** The file name that means standard input or standard output. */
     private static final String STREAM = "-";
 
-    private boolean readonly;
+    private final Flag readonly =
+            syntax.flag("--readonly", "disable the keys that change the cluster");
+    private final Value<Duration> refresh = SharedOptions.interval(
+                    syntax, "--refresh", "time between polls, 100ms to 1m (default 1s)")
+            .orElse(Duration.ofSeconds(1));
+    private final Flag ascii = syntax.flag("--ascii", "draw only ASCII characters");
+    private final Flag noMouse =
+            syntax.flag("--no-mouse", "leave the mouse to the terminal, for selecting text");
+    private final Flag once = syntax.flag("--once", "print one screen as text and exit");
+    private final Value<StartView> view = syntax.option(
+                    "--view VIEW", StartView.class, StartView::parse, """
+            name or number of the view to start with (default overview)
+            """)
+            .orElse(StartView.OVERVIEW);
+    private final Option<Path> record = syntax.path("--record FILE", """
+            save a recording to a new file. If FILE is -, the recording goes to stdout, and the
+            dashboard is not shown
+            """);
+    private final Option<Path> replay = syntax.path("--replay FILE", """
+            play a recording, which you can pause, step and speed up. If FILE is -, it is read from
+            stdin, and you must also give --once
+            """).offline();
 
-    private Duration refresh = Duration.ofSeconds(1);
+    public DashboardCommand() {
+        super(Effect.READS_CLUSTER, """
+                Watch the cluster live
+                The first line says whether all is well and how many more voters can fail. Nine
+                views show the nodes, elections, network, log, events, speed, locks, keys and
+                clients.
+                Press ? to list the keyboard shortcuts, and q to quit. Six keys change the cluster:
+                T transfers leadership, S takes a snapshot, I installs one, A adds a member, R
+                removes one, and X replaces one. Before each change, the dashboard shows the
+                expected effect and asks for confirmation.
+                A node counts as unreachable if it does not answer within --timeout (default 2s).
 
-    private boolean ascii;
-    private boolean once;
-    private boolean mouse = true;
-    private StartView view = StartView.OVERVIEW;
-    private @Nullable Path record;
-    private @Nullable Path replay;
-
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Watch the cluster live",
-                "The first line says whether all is well and how many more voters can fail."
-                        + " Nine views show the nodes, elections, network, log, events, speed,"
-                        + " locks, keys and clients.",
-                "Press ? to list the keyboard shortcuts, and q to quit. Six keys change"
-                        + " the cluster: T transfers leadership, S takes a snapshot, I installs"
-                        + " one, A adds a member, R removes one, and X replaces one. Before each"
-                        + " change, the dashboard shows the expected effect and asks for"
-                        + " confirmation.",
-                "A node counts as unreachable if it does not answer within --timeout (default 2s).",
-                "",
-                "With --once, the dashboard prints one screen and needs no terminal. It then"
-                        + " exits with code 3 if no node answers. The variables COLUMNS and"
-                        + " LINES set the size of the screen (default 80 by 24).");
-        syntax.option("--readonly")
-                .about("disable the keys that change the cluster")
-                .flag(on -> readonly = on);
-        SharedOptions.interval(syntax, "--refresh")
-                .about("time between polls, 100ms to 1m (default 1s)")
-                .takes(Duration.class, value -> refresh = value);
-        syntax.option("--ascii").about("draw only ASCII characters").flag(on -> ascii = on);
-        syntax.option("--no-mouse")
-                .about("leave the mouse to the terminal, for selecting text")
-                .flag(on -> mouse = !on);
-        syntax.option("--once").about("print one screen as text and exit").flag(on -> once = on);
-        syntax.option("--view")
-                .label("VIEW")
-                .about("name or number of the view to start with (default overview)")
-                .takes(StartView.class, StartView::parse, value -> view = value);
-        syntax.option("--record")
-                .label("FILE")
-                .about("save a recording to a new file. If FILE is -, the recording goes to"
-                        + " stdout, and the dashboard is not shown")
-                .takes(Path.class, value -> record = value);
-        syntax.option("--replay")
-                .label("FILE")
-                .about("play a recording, which you can pause, step and speed up. If FILE is -, it"
-                        + " is read from stdin, and you must also give --once")
-                .takes(Path.class, value -> replay = value);
-        syntax.examples(
-                "raftctl dashboard",
-                "raftctl -e 10.0.0.1:7001 dashboard --readonly --interval 500ms",
-                "raftctl dashboard --once --view elections",
-                "raftctl dashboard --record incident.jsonl",
-                "raftctl dashboard --replay incident.jsonl");
+                With --once, the dashboard prints one screen and needs no terminal. It then exits
+                with code 3 if no node answers. The variables COLUMNS and LINES set the size of the
+                screen (default 80 by 24).
+                $ raftctl dashboard
+                $ raftctl -e 10.0.0.1:7001 dashboard --readonly --interval 500ms
+                $ raftctl dashboard --once --view elections
+                $ raftctl dashboard --record incident.jsonl
+                $ raftctl dashboard --replay incident.jsonl
+                """);
     }
 
     @Override
@@ -102,15 +89,16 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         checkOptions();
-        if (isStream(record)) {
-            return recordToStdout();
+        if (isStream(record.get())) {
+            recordToStdout();
+            return;
         }
-        if (!once) {
+        if (!once.isSet()) {
             checkTerminal();
         }
-        return replay == null ? showCluster() : showRecording(replay);
+        exitWith(replay.get() == null ? showCluster() : showRecording(replay.get()));
     }
 
     private static boolean isStream(@Nullable Path file) {
@@ -118,19 +106,20 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
     }
 
     private void checkOptions() {
-        if (refresh.compareTo(MIN_REFRESH) < 0 || refresh.compareTo(MAX_REFRESH) > 0) {
-            throw Failure.usage("--interval " + Text.exactly(refresh.toMillis())
+        if (refresh.get().compareTo(MIN_REFRESH) < 0 || refresh.get().compareTo(MAX_REFRESH) > 0) {
+            throw Failure.usage("--interval " + Text.exactly(refresh.get().toMillis())
                             + " is not between 100ms and 1m")
                     .withNext("--interval 1s");
         }
-        if (replay != null && (record != null || globals().connection().hasEndpoints())) {
-            String other = record != null ? "--record" : "--endpoints";
+        if (replay.get() != null
+                && (record.get() != null || globals().connection().hasEndpoints())) {
+            String other = record.get() != null ? "--record" : "--endpoints";
             throw Failure.usage("--replay cannot be used with " + other).withNext("omit " + other);
         }
-        if (once && record != null) {
+        if (once.isSet() && record.get() != null) {
             throw Failure.usage("--once cannot be used with --record").withNext("omit --once");
         }
-        if (isStream(replay) && !once) {
+        if (isStream(replay.get()) && !once.isSet()) {
             throw Failure.usage("stdin cannot supply both the recording and your keys")
                     .withNext("add --once, or save the recording to a file");
         }
@@ -141,7 +130,7 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
             throw Failure.usage("the dashboard cannot run inside raftctl shell")
                     .withNext("dashboard --once, or leave the shell first");
         }
-        Step next = replay == null ? Step.run("dashboard", "--once") : Step.of("add --once");
+        Step next = replay.get() == null ? Step.run("dashboard", "--once") : Step.of("add --once");
         if (!globals().console().isTerminal("STDIN") || !globals().console().isTerminal("STDOUT")) {
             throw Failure.usage("the dashboard needs a terminal").withNext(next);
         }
@@ -158,30 +147,31 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
     private DashboardRunner runner(@Nullable Playback playback, long refreshMs) {
         ClusterContext context = playback == null ? globals().connection().context() : null;
         DashboardOptions options = new DashboardOptions(
-                readonly || playback != null,
-                ascii || !terminal().isUtf8(),
+                readonly.isSet() || playback != null,
+                ascii.isSet() || !terminal().isUtf8(),
                 globals().colors("STDOUT"),
                 playback,
                 refreshMs,
                 context == null || context.name() == null
                         ? null
                         : new DashboardOptions.Context(context.name(), context.production()));
-        return new DashboardRunner(globals(), options, view.number());
+        return new DashboardRunner(globals(), options, view.get().number());
     }
 
     private int showCluster() {
         globals().connection().endpoints();
         // Any prompt must come before the dashboard takes the terminal.
         globals().connection().login().get();
-        DashboardRunner runner = runner(null, refresh.toMillis());
-        if (once) {
+        DashboardRunner runner = runner(null, refresh.get().toMillis());
+        if (once.isSet()) {
             return printOnce(runner);
         }
-        if (record == null) {
-            return runner.live(new Poller(globals(), refresh, null), mouse);
+        if (record.get() == null) {
+            return runner.live(new Poller(globals(), refresh.get(), null), !noMouse.isSet());
         }
-        try (RecordingWriter recorder = RecordingWriter.create(record, refresh)) {
-            int exit = runner.live(new Poller(globals(), refresh, recorder), mouse);
+        try (RecordingWriter recorder = RecordingWriter.create(record.get(), refresh.get())) {
+            int exit =
+                    runner.live(new Poller(globals(), refresh.get(), recorder), !noMouse.isSet());
             if (recorder.error() != null) {
                 globals().say("raftctl: the recording stopped early: " + recorder.error());
             }
@@ -210,11 +200,11 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
             RecordingPlayer player = new RecordingPlayer(recording);
             DashboardRunner runner = runner(player, recording.refreshMs());
             int exit = 0;
-            if (once) {
+            if (once.isSet()) {
                 Stream<Poll> polls = Stream.generate(recording::next).takeWhile(Objects::nonNull);
                 runner.printOnce(polls, terminal().columns(), terminal().rows());
             } else {
-                exit = runner.live(player, mouse);
+                exit = runner.live(player, !noMouse.isSet());
             }
             if (recording.truncation() != null) {
                 globals().say(recording.truncation());
@@ -227,15 +217,15 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
     }
 
     /** Writes a recording to standard output until the command is interrupted. */
-    private int recordToStdout() {
+    private void recordToStdout() {
         RecordingCodec codec = new RecordingCodec();
         try (DashboardProbe probe = new DashboardProbe(globals())) {
             globals().say("Recording to stdout; press Ctrl-C to stop");
-            globals().output().write(RecordingWriter.header(refresh) + "\n");
+            globals().output().write(RecordingWriter.header(refresh.get()) + "\n");
             for (long due = System.nanoTime(); ; ) {
-                globals().output().write(codec.write(probe.next(refresh)) + "\n");
+                globals().output().write(codec.write(probe.next(refresh.get())) + "\n");
                 globals().output().flush();
-                due = Math.max(due + refresh.toNanos(), System.nanoTime());
+                due = Math.max(due + refresh.get().toNanos(), System.nanoTime());
                 globals().pause(Duration.ofNanos(Math.max(0, due - System.nanoTime())));
             }
         }

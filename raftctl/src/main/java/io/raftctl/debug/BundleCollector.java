@@ -86,7 +86,7 @@ final class BundleCollector implements Closeable {
         this.globals = globals;
         this.timeout = timeout;
         this.patience = timeout.multipliedBy(TIMEOUTS / 2);
-        globals.connection().preferDialTimeout(patience);
+        globals.preferDialTimeout(patience);
         this.probe = new ClusterProbe(globals, timeout);
     }
 

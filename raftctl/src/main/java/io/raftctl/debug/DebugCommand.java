@@ -1,17 +1,16 @@
 package io.raftctl.debug;
 
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl debug}: groups the subcommands that help to report a problem. */
 public final class DebugCommand extends VerbGroup {
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about("Collect facts for a bug report");
-        syntax.examples("raftctl debug bundle support.tar.gz");
+    public DebugCommand() {
+        super("""
+                Collect facts for a bug report
+                $ raftctl debug bundle support.tar.gz
+                """);
     }
 
     @Override

@@ -1,9 +1,7 @@
 package io.raftctl.drill;
 
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,16 +9,15 @@ import org.jspecify.annotations.Nullable;
  * drill disrupts a temporary local cluster and checks how the cluster responds.
  */
 public final class DrillCommand extends VerbGroup {
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Rehearse failures on a test cluster",
-                "Each drill starts a temporary cluster on this machine, causes a failure, and"
-                        + " checks how the cluster responds. Your own cluster is not used.");
-        syntax.examples(
-                "raftctl drill list",
-                "raftctl drill split-brain",
-                "raftctl drill leader-loss -o jsonl");
+    public DrillCommand() {
+        super("""
+                Rehearse failures on a test cluster
+                Each drill starts a temporary cluster on this machine, causes a failure, and checks
+                how the cluster responds. Your own cluster is not used.
+                $ raftctl drill list
+                $ raftctl drill split-brain
+                $ raftctl drill leader-loss -o jsonl
+                """);
     }
 
     @Override

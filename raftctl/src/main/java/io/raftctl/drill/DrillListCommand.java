@@ -1,15 +1,13 @@
 package io.raftctl.drill;
 
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Column;
 import io.raftctl.output.Listing;
-
 import java.util.List;
-import java.util.concurrent.Callable;
 
 /** {@code raftctl drill list} prints the name, cluster size and summary of each failure drill. */
-final class DrillListCommand extends Verb implements Callable<Integer> {
+final class DrillListCommand extends Verb {
     private static final Listing.Shape<Drill> SHAPE = new Listing.Shape<>(
             "drills",
             List.of(
@@ -20,17 +18,17 @@ final class DrillListCommand extends Verb implements Callable<Integer> {
                     .put("nodes", drill.setup().nodes())
                     .put("about", drill.about()));
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about("List the drills");
-        syntax.examples("raftctl drill list");
+    DrillListCommand() {
+        super(Effect.READS_LOCAL, """
+                List the drills
+                $ raftctl drill list
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         Listing<Drill> listing = globals().output().listing(SHAPE);
         listing.add(Drill.all());
         listing.end();
-        return 0;
     }
 }

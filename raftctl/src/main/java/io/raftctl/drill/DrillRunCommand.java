@@ -1,8 +1,11 @@
 package io.raftctl.drill;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Flag;
 import io.raftctl.cli.Interrupts;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Option;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.playground.NodeLauncher;
 import io.raftctl.playground.Playground;
@@ -12,58 +15,45 @@ import io.raftd.protocol.ErrorCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code raftctl drill NAME} starts a local cluster and runs one failure drill on it. The cluster
  * is destroyed afterwards unless {@code --keep} is given.
  */
-final class DrillRunCommand extends Verb implements Callable<Integer> {
+final class DrillRunCommand extends Verb {
     private static final Duration UP_TIMEOUT = Duration.ofMinutes(2);
 
     private final Drill drill;
 
-    private String basePort = "auto";
-    private @Nullable Path dir;
-    private boolean keep;
+    private final Value<String> basePort = syntax.text("--base-port PORT", """
+            port of node n1. The other nodes use the next ports. The default is 'auto', which picks
+            free ports
+            """).orElse("auto");
+    private final Option<Path> dir = syntax.path("--dir DIR", """
+            new or empty directory for the cluster (default: a temporary one)
+            """);
+    private final Flag keep = syntax.flag("--keep", "leave the cluster running as a playground");
 
     DrillRunCommand(Drill drill) {
+        super(Effect.CHANGES_LOCAL, """
+                %s
+                %s
+                Runs on a temporary cluster. Each step prints an action, a claim about the result,
+                and the evidence. The last step checks that no acknowledged write is lost. The drill
+                stops with exit code 1 at the first false claim.
+                $ raftctl drill %s
+                $ raftctl drill %s --keep --dir /tmp/drill
+                $ raftctl drill %s -o jsonl
+                """.formatted(
+                        drill.about(), drill.details(), drill.name(), drill.name(), drill.name()));
         this.drill = drill;
     }
 
     @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                drill.about(),
-                drill.details(),
-                "Runs on a temporary cluster. Each step prints an action, a claim about the"
-                        + " result, and the evidence. The last step checks that no acknowledged"
-                        + " write is lost. The drill stops with exit code 1 at the first"
-                        + " false claim.");
-        syntax.option("--base-port")
-                .label("PORT")
-                .about("port of node n1. The other nodes use the next ports. The default is"
-                        + " 'auto', which picks free ports")
-                .takes(String.class, value -> basePort = value);
-        syntax.option("--dir")
-                .label("DIR")
-                .about("new or empty directory for the cluster (default: a temporary one)")
-                .takes(Path.class, value -> dir = value);
-        syntax.option("--keep")
-                .about("leave the cluster running as a playground")
-                .flag(on -> keep = on);
-        syntax.examples(
-                "raftctl drill " + drill.name(),
-                "raftctl drill " + drill.name() + " --keep --dir /tmp/drill",
-                "raftctl drill " + drill.name() + " -o jsonl");
-    }
-
-    @Override
-    public Integer call() {
-        Path given = dir == null ? null : requireUnused(dir);
+    protected void run() {
+        Path given = dir.get() == null ? null : requireUnused(dir.get());
         DrillSetup setup = drill.setup();
-        RequestedLayout plan = PlaygroundCommand.plan(setup.nodes(), basePort);
+        RequestedLayout plan = PlaygroundCommand.plan(setup.nodes(), basePort.get());
         NodeLauncher.Settings settings = new NodeLauncher.Settings(
                 PlaygroundCommand.daemon(),
                 globals().timeout(UP_TIMEOUT),
@@ -82,7 +72,6 @@ final class DrillRunCommand extends Verb implements Callable<Integer> {
         } finally {
             cleanUp(clusterDir, existed);
         }
-        return 0;
     }
 
     private void run(Playground playground, NodeLauncher launcher, NodeLauncher.Settings settings) {
@@ -95,7 +84,7 @@ final class DrillRunCommand extends Verb implements Callable<Integer> {
     }
 
     private void cleanUp(Path clusterDir, boolean existed) {
-        if (keep && Playground.exists(clusterDir)) {
+        if (keep.isSet() && Playground.exists(clusterDir)) {
             globals().invocation().changed();
             globals().say("The cluster stays in " + clusterDir);
             globals().say("  next: " + Playground.command(clusterDir, "status"));

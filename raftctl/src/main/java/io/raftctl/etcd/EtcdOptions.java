@@ -2,6 +2,7 @@ package io.raftctl.etcd;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.TlsOptions;
 import io.raftd.client.ClientOptions;
@@ -29,11 +30,16 @@ final class EtcdOptions {
     static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final String verb;
-    private @Nullable String endpoints;
-    private @Nullable Path ca;
-    private @Nullable Path certificate;
-    private @Nullable Path key;
-    private @Nullable String user;
+    private final Syntax redefined = new Syntax();
+    private final Option<String> endpoints =
+            redefined.text("--endpoints HOST:PORT,...", "etcd's client addresses or URLs");
+    private final Option<Path> ca =
+            redefined.path("--cacert FILE", "etcd's CA; turns on TLS for etcd");
+    private final Option<Path> certificate =
+            redefined.path("--cert FILE", "your certificate for etcd");
+    private final Option<Path> key = redefined.path("--key FILE", "your private key for etcd");
+    private final Option<String> user =
+            redefined.text("--user NAME", "etcd's user; the password is in ETCDCTL_PASSWORD");
 
     EtcdOptions(String verb) {
         this.verb = verb;
@@ -51,30 +57,12 @@ final class EtcdOptions {
                 .scopeType(ScopeType.LOCAL)
                 .description("raftd's nodes (default: RAFTCTL_ENDPOINTS or the context)")
                 .build());
-        Syntax.redefine(spec, "--endpoints")
-                .label("HOST:PORT,...")
-                .about("etcd's client addresses or URLs")
-                .takes(String.class, list -> endpoints = list);
-        Syntax.redefine(spec, "--cacert")
-                .label("FILE")
-                .about("etcd's CA; turns on TLS for etcd")
-                .takes(Path.class, file -> ca = file);
-        Syntax.redefine(spec, "--cert")
-                .label("FILE")
-                .about("your certificate for etcd")
-                .takes(Path.class, file -> certificate = file);
-        Syntax.redefine(spec, "--key")
-                .label("FILE")
-                .about("your private key for etcd")
-                .takes(Path.class, file -> key = file);
-        Syntax.redefine(spec, "--user")
-                .label("NAME")
-                .about("etcd's user; the password is in ETCDCTL_PASSWORD")
-                .takes(String.class, name -> user = name);
+        redefined.redefineIn(spec);
     }
 
     boolean isGiven() {
-        return Stream.of(endpoints, ca, certificate, key, user).anyMatch(Objects::nonNull);
+        return Stream.of(endpoints.get(), ca.get(), certificate.get(), key.get(), user.get())
+                .anyMatch(Objects::nonNull);
     }
 
     EtcdConnection connect(Globals globals) {
@@ -82,43 +70,43 @@ final class EtcdOptions {
     }
 
     private ClientOptions reach(Globals globals) {
-        if (endpoints == null) {
+        if (endpoints.get() == null) {
             throw Failure.usage("etcd's address is missing")
                     .withNext(Step.run(verb, "etcd", "--endpoints", "HOST:2379"));
         }
-        if (ca == null && (key != null || Endpoint.mentionsHttps(endpoints))) {
+        if (ca.get() == null && (key.get() != null || Endpoint.mentionsHttps(endpoints.get()))) {
             throw Failure.usage("a TLS connection to etcd needs etcd's CA")
                     .withNext("add --cacert FILE");
         }
-        TlsFiles files = TlsFiles.of(null, ca, certificate, key);
+        TlsFiles files = TlsFiles.of(null, ca.get(), certificate.get(), key.get());
         return new ClientOptions(
-                Endpoint.parseList(endpoints),
+                Endpoint.parseList(endpoints.get()),
                 globals.timeout(TIMEOUT),
-                globals.connection().dialTimeout(),
+                globals.dialTimeout(),
                 files == null ? null : TlsOptions.load(files),
                 null,
                 globals.connection().tls().isOff()
-                        || TypedText.items(endpoints).stream()
+                        || TypedText.items(endpoints.get()).stream()
                                 .allMatch(item ->
                                         item.toLowerCase(Locale.ROOT).startsWith("http://")));
     }
 
     /** Returns the request that logs the user in, or null if no user was given. */
     private @Nullable AuthenticateRequest login(Map<String, String> environment) {
-        if (user == null) {
+        if (user.get() == null) {
             return null;
         }
-        if (user.contains(":")) {
+        if (user.get().contains(":")) {
             throw Failure.usage("--user takes no password, because other users can see arguments")
                     .withNext("export ETCDCTL_PASSWORD=PASSWORD, and use --user NAME");
         }
         String password = environment.get("ETCDCTL_PASSWORD");
         if (password == null) {
-            throw Failure.usage("the password of etcd's user '" + user + "' is missing")
+            throw Failure.usage("the password of etcd's user '" + user.get() + "' is missing")
                     .withNext("export ETCDCTL_PASSWORD=PASSWORD");
         }
         return AuthenticateRequest.newBuilder()
-                .setName(user)
+                .setName(user.get())
                 .setPassword(password)
                 .build();
     }

@@ -1,18 +1,17 @@
 package io.raftctl.etcd;
 
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@code raftctl export}, which copies keys from raftd to another system. */
 public final class ExportCommand extends VerbGroup {
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Copy the keys to a running etcd", "To export to a file, use 'raftctl kv export'.");
-        syntax.examples("raftctl export etcd --endpoints 127.0.0.1:2379");
+    public ExportCommand() {
+        super("""
+                Copy the keys to a running etcd
+                To export to a file, use 'raftctl kv export'.
+                $ raftctl export etcd --endpoints 127.0.0.1:2379
+                """);
     }
 
     @Override

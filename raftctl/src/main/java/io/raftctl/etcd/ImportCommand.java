@@ -1,9 +1,7 @@
 package io.raftctl.etcd;
 
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,12 +9,12 @@ import org.jspecify.annotations.Nullable;
  * subcommand for each supported system.
  */
 public final class ImportCommand extends VerbGroup {
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Copy the data of etcd",
-                "To import a file of 'raftctl kv export', use 'raftctl kv import'.");
-        syntax.examples("raftctl import etcd --endpoints 127.0.0.1:2379");
+    public ImportCommand() {
+        super("""
+                Copy the data of etcd
+                To import a file of 'raftctl kv export', use 'raftctl kv import'.
+                $ raftctl import etcd --endpoints 127.0.0.1:2379
+                """);
     }
 
     @Override

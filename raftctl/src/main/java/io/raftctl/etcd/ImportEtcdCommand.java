@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
 import io.raftctl.backup.RestoreSteps;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.ParserSettings;
+import io.raftctl.cli.Flag;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.SharedOptions;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.etcd.ImportTarget.Readiness;
 import io.raftctl.offline.InputFile;
@@ -18,86 +20,71 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * Implements {@code raftctl import etcd}, which copies the data of etcd to raftd: exactly if it
  * can, and otherwise by a merge.
  */
-final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserSettings {
+final class ImportEtcdCommand extends Verb {
     private static final String START_AGAIN =
             "import into a new cluster, with empty data directories";
     private static final String AS_ROOT = "give a --user with the role root, or a backup in --file";
 
     private final EtcdOptions options = new EtcdOptions("import");
-    private @Nullable Path file;
-    private String prefix = "";
-    private boolean merge;
-    private boolean insecure;
-    private boolean force;
-    private boolean dryRun;
+    private final Option<Path> file = syntax.path("--file FILE", """
+            read a backup of etcd, or its member/snap/db; - is stdin
+            """);
+    private final Value<String> prefix = syntax.text(
+                    "--prefix PREFIX", "merge only the keys with this prefix")
+            .narrowing()
+            .orElse("");
+    private final Flag merge =
+            syntax.flag("--merge", "always merge, and keep all that only raftd has");
+    private final Flag insecure = SharedOptions.insecure(syntax);
+    private final Flag force = syntax.flag("--force", """
+            in a merge, also overwrite keys that are on another lease
+            """);
+    private final Flag dryRun = SharedOptions.dryRun(syntax, "only compare both sides");
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Copy the data of a running etcd, or of its backup",
-                "A cluster that no client has written to gets an exact copy, with the revisions,"
-                        + " leases and users; it replaces an earlier import. Otherwise the keys"
-                        + " and their leases are merged with raftd's, and get new revisions. Asks"
-                        + " for confirmation before it replaces anything. Stop the writes to etcd"
-                        + " first, because later ones are not copied. --endpoints, --cacert,"
-                        + " --cert, --key and --user refer to etcd. --to, --tls and --context"
-                        + " refer to raftd.",
-                "Exit code 6: a merge would keep keys or users of an earlier import that etcd no"
-                        + " longer has, which --merge accepts. Or it must raise raftd's revision,"
-                        + " which needs an admin.",
-                "Exit code 11: the copy is made, but etcd has changed meanwhile, as it does"
-                        + " in a rehearsal, or no longer answers. Or the file is no backup,"
-                        + " and may lack the last writes. Or a merge has left a key alone,"
-                        + " because a client of raftd may own it.");
-        syntax.option("--file")
-                .label("FILE")
-                .about("read a backup of etcd, or its member/snap/db; - is stdin")
-                .takes(Path.class, path -> file = path);
-        syntax.option("--prefix")
-                .label("PREFIX")
-                .about("merge only the keys with this prefix")
-                .takes(String.class, text -> prefix = text);
-        syntax.option("--merge")
-                .about("always merge, and keep all that only raftd has")
-                .flag(on -> merge = on);
-        SharedOptions.insecure(syntax).flag(on -> insecure = on);
-        syntax.option("--force")
-                .about("in a merge, also overwrite keys that are on another lease")
-                .flag(on -> force = on);
-        SharedOptions.dryRun(syntax).about("only compare both sides").flag(on -> dryRun = on);
-        globals().fence().describe(syntax);
-        syntax.examples(
-                "raftctl import etcd --endpoints 127.0.0.1:2379 --dry-run",
-                "raftctl import etcd --endpoints etcd1:2379 --cacert ca.pem --to node1:7001",
-                "raftctl import etcd --file backup.db");
+    ImportEtcdCommand() {
+        super(Effect.CHANGES_KEYS, """
+                Copy the data of a running etcd, or of its backup
+                A cluster that no client has written to gets an exact copy, with the revisions,
+                leases and users; it replaces an earlier import. Otherwise the keys and their leases
+                are merged with raftd's, and get new revisions. Asks for confirmation before it
+                replaces anything. Stop the writes to etcd first, because later ones are not
+                copied. --endpoints, --cacert, --cert, --key and --user refer to etcd. --to, --tls
+                and --context refer to raftd.
+                Exit code 6: a merge would keep keys or users of an earlier import that etcd no
+                longer has, which --merge accepts. Or it must raise raftd's revision, which needs an
+                admin.
+                Exit code 11: the copy is made, but etcd has changed meanwhile, as it does in a
+                rehearsal, or no longer answers. Or the file is no backup, and may lack the last
+                writes. Or a merge has left a key alone, because a client of raftd may own it.
+                $ raftctl import etcd --endpoints 127.0.0.1:2379 --dry-run
+                $ raftctl import etcd --endpoints etcd1:2379 --cacert ca.pem --to node1:7001
+                $ raftctl import etcd --file backup.db
+                """);
     }
 
     @Override
-    public void adapt(CommandSpec spec) {
+    protected void adapt(CommandSpec spec) {
         options.adapt(spec, "--to");
     }
 
     @Override
-    public Integer call() throws IOException {
+    protected void run() throws IOException {
         try {
-            ImportReport report = file == null ? fromEtcd() : fromFile(file);
-            globals().output().print(report);
+            ImportReport report = file.get() == null ? fromEtcd() : fromFile(file.get());
+            print(report);
             if (!globals().format().isJson()) {
                 report.whyUnchanged().forEach(globals()::say);
             }
             report.notes().forEach(globals()::warn);
-            if (!dryRun) {
+            if (!dryRun.isSet()) {
                 report.checkComplete();
             }
-            return 0;
         } catch (Failure e) {
             throw e.checking("that --to names raftd's nodes");
         }
@@ -152,8 +139,8 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
 
     /** Asks raftd, unless the operator wants a merge, to which no earlier import matters. */
     private Readiness readiness(ImportTarget target) {
-        if (merge || !prefix.isEmpty()) {
-            return new Readiness(merge ? "of --merge" : "of --prefix", 0);
+        if (merge.isSet() || !prefix.get().isEmpty()) {
+            return new Readiness(merge.isSet() ? "of --merge" : "of --prefix", 0);
         }
         return target.readiness();
     }
@@ -182,17 +169,23 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
         }
         RestoreSteps steps =
                 RestoreSteps.ofImport(globals(), client, globals().timeout(EtcdOptions.TIMEOUT));
-        return new ExactImport(globals(), snapshot, target, steps).run(origin, dryRun);
+        return new ExactImport(globals(), snapshot, target, steps).run(origin, dryRun.isSet());
     }
 
     private ImportReport merge(KeySource source, ImportTarget target, String reason) {
         return new MergingImport(
-                        globals(), source, target, reason, insecure, force, new HashSet<>())
-                .run(dryRun);
+                        globals(),
+                        source,
+                        target,
+                        reason,
+                        insecure.isSet(),
+                        force.isSet(),
+                        new HashSet<>())
+                .run(dryRun.isSet());
     }
 
     private KeyRange range() {
-        return KeyRange.prefix(prefix.getBytes(UTF_8));
+        return KeyRange.prefix(prefix.get().getBytes(UTF_8));
     }
 
     private Path scratch() {

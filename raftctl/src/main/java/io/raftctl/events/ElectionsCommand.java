@@ -1,22 +1,20 @@
 package io.raftctl.events;
 
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /**
  * {@code raftctl elections}: groups the subcommands that show current and past leader elections.
  */
 public final class ElectionsCommand extends VerbGroup {
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about("Explain each change of leader");
-        syntax.examples(
-                "raftctl elections history",
-                "raftctl elections history --since 1h -o jsonl",
-                "raftctl elections watch");
+    public ElectionsCommand() {
+        super("""
+                Explain each change of leader
+                $ raftctl elections history
+                $ raftctl elections history --since 1h -o jsonl
+                $ raftctl elections watch
+                """);
     }
 
     @Override

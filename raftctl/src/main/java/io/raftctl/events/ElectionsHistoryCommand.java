@@ -1,7 +1,8 @@
 package io.raftctl.events;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.SharedOptions;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
@@ -18,52 +19,43 @@ import io.raftctl.output.OutputFormat;
 import io.raftctl.output.Text;
 import io.raftctl.view.ClusterView;
 import io.raftd.text.Phrases;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 
 /**
  * {@code raftctl elections history}: reads the nodes' event journals and explains each leader
  * change.
  */
-final class ElectionsHistoryCommand extends Verb implements Callable<Integer> {
+final class ElectionsHistoryCommand extends Verb {
     /** The history is printed by then, so a node that hangs is not worth a long wait. */
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
 
-    private final JournalSourceOptions source = new JournalSourceOptions();
+    private final JournalSourceOptions source = new JournalSourceOptions(syntax);
+    private final TimeRangeOptions timeRange = new TimeRangeOptions(syntax);
+    private final Value<Integer> last =
+            SharedOptions.last(syntax, "show only the newest N changes").orElse(Integer.MAX_VALUE);
 
-    private final TimeRangeOptions timeRange = new TimeRangeOptions();
-    private int last = Integer.MAX_VALUE;
-
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Explain each change of leader",
-                "Lists the changes oldest first, with times in UTC.",
-                "The column NO-LEADER-FOR shows how long the cluster had no leader.",
-                "A row with 'none' in the LEADER column means that the cluster lost its"
-                        + " quorum. JSON output omits such rows.",
-                "Below the table, each outage of 3 s or more is explained: how long nothing"
-                        + " could commit, and what began, prolonged and ended it. -o jsonl omits"
-                        + " outages.",
-                "-o wide adds who voted, who refused, and why.",
-                "Reads the events of all nodes that answer, and warns about each node that"
-                        + " does not answer.");
-        source.describe(syntax);
-        timeRange.describe(syntax);
-        SharedOptions.last(syntax)
-                .about("show only the newest N changes")
-                .takes(Integer.class, SharedOptions::count, value -> last = value);
-        syntax.examples(
-                "raftctl elections history",
-                "raftctl elections history --since 1h -o jsonl",
-                "raftctl elections history --data-dir n1/data --data-dir n2/data");
+    ElectionsHistoryCommand() {
+        super(Effect.READS_CLUSTER, """
+                Explain each change of leader
+                Lists the changes oldest first, with times in UTC.
+                The column NO-LEADER-FOR shows how long the cluster had no leader.
+                A row with 'none' in the LEADER column means that the cluster lost its quorum. JSON
+                output omits such rows.
+                Below the table, each outage of 3 s or more is explained: how long nothing could
+                commit, and what began, prolonged and ended it. -o jsonl omits outages.
+                -o wide adds who voted, who refused, and why.
+                Reads the events of all nodes that answer, and warns about each node that does not
+                answer.
+                $ raftctl elections history
+                $ raftctl elections history --since 1h -o jsonl
+                $ raftctl elections history --data-dir n1/data --data-dir n2/data
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         long nowMs = globals().machine().currentTimeMillis();
         TimeRangeOptions.Span span = timeRange.span(globals(), nowMs);
         boolean json = globals().format().isJson();
@@ -73,7 +65,8 @@ final class ElectionsHistoryCommand extends Verb implements Callable<Integer> {
             List<LeaderChange> all = history.changes().stream()
                     .filter(change -> span.has(change.timeMs()) && (change.hasLeader() || !json))
                     .toList();
-            List<LeaderChange> changes = all.subList(Math.max(0, all.size() - last), all.size());
+            List<LeaderChange> changes =
+                    all.subList(Math.max(0, all.size() - last.get()), all.size());
             long fromMs = changes.size() < all.size() ? changes.getFirst().timeMs() : span.from();
             List<Outage> outages = history.outages().stream()
                     .filter(outage -> outage.timeMs() <= span.to()
@@ -107,7 +100,6 @@ final class ElectionsHistoryCommand extends Verb implements Callable<Integer> {
                     warnOfTimers();
                 }
             }
-            return 0;
         }
     }
 

@@ -1,7 +1,7 @@
 package io.raftctl.events;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.events.timeline.ElectionNarrator;
 import io.raftctl.events.timeline.EventOrder;
@@ -9,31 +9,26 @@ import io.raftctl.events.timeline.ReorderBuffer;
 import io.raftctl.output.Text;
 import io.raftd.text.Step;
 import io.raftd.text.TerminalText;
-
 import java.util.List;
-import java.util.concurrent.Callable;
 
 /** {@code raftctl elections watch}: prints election events as they happen, until interrupted. */
-final class ElectionsWatchCommand extends Verb implements Callable<Integer> {
-    private final JournalSourceOptions source = new JournalSourceOptions();
+final class ElectionsWatchCommand extends Verb {
+    private final TimeRangeOptions timeRange = new TimeRangeOptions(syntax);
+    private final JournalSourceOptions source = new JournalSourceOptions(syntax);
 
-    private final TimeRangeOptions timeRange = new TimeRangeOptions();
-
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Follow elections live",
-                "Tells each election as it happens, until you press Ctrl-C: who asks for votes,"
-                        + " who wins and why. If an election fails, it adds each voter's"
-                        + " answer and what is missing. -o jsonl prints the events instead.",
-                "With --since, it first prints the elections since that time.",
-                "To look at a past period or at a stopped node, use raftctl elections"
-                        + " history.");
-        source.describe(syntax);
-        timeRange.describe(syntax);
+    ElectionsWatchCommand() {
+        super(Effect.READS_CLUSTER, """
+                Follow elections live
+                Tells each election as it happens, until you press Ctrl-C: who asks for votes, who
+                wins and why. If an election fails, it adds each voter's answer and what is
+                missing. -o jsonl prints the events instead.
+                With --since, it first prints the elections since that time.
+                To look at a past period or at a stopped node, use raftctl elections history.
+                $ raftctl elections watch
+                $ raftctl elections watch --since 5m -o jsonl
+                """);
         syntax.redescribe("--until", "works only with raftctl elections history");
         syntax.redescribe("--data-dir", "works only with raftctl elections history");
-        syntax.examples("raftctl elections watch", "raftctl elections watch --since 5m -o jsonl");
     }
 
     @Override
@@ -42,7 +37,7 @@ final class ElectionsWatchCommand extends Verb implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         if (timeRange.hasEnd() || source.isStored()) {
             String option = timeRange.hasEnd() ? "--until" : "--data-dir";
             throw Failure.usage("elections watch cannot be used with " + option)
@@ -54,7 +49,6 @@ final class ElectionsWatchCommand extends Verb implements Callable<Integer> {
         } else {
             narrate(span);
         }
-        return 0;
     }
 
     private void printEvents(TimeRangeOptions.Span span) {

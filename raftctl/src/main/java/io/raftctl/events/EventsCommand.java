@@ -1,9 +1,11 @@
 package io.raftctl.events;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Flag;
 import io.raftctl.cli.NodeArgument;
 import io.raftctl.cli.SharedOptions;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.events.timeline.EventOrder;
@@ -18,53 +20,41 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl events}: merges the nodes' event journals and prints them as one timeline. */
-public final class EventsCommand extends Verb implements Callable<Integer> {
+public final class EventsCommand extends Verb {
     private static final int TYPES_PER_LINE = 4;
 
-    private final JournalSourceOptions source = new JournalSourceOptions();
-
-    private final TimeRangeOptions timeRange = new TimeRangeOptions();
+    private final NodeArgument node = new NodeArgument(syntax, "all");
+    private final JournalSourceOptions source = new JournalSourceOptions(syntax);
+    private final Value<Integer> last =
+            SharedOptions.last(syntax, "show only the newest N events").orElse(Integer.MAX_VALUE);
+    private final TimeRangeOptions timeRange = new TimeRangeOptions(syntax);
+    private final Value<List<String>> typed =
+            syntax.text("--type TYPE,...", """
+            show only events of these types, such as leader_elected
+            """).commaSeparated().repeatable();
+    private final Flag follow =
+            SharedOptions.follow(syntax, "keep printing new events until you press Ctrl-C");
 
     private List<String> types = List.of();
 
-    private final NodeArgument node = new NodeArgument();
-    private int last = Integer.MAX_VALUE;
-    private boolean follow;
-
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "List what happened on all nodes",
-                "Sorts the events by Raft term. Within a term, an event comes after the"
-                        + " events that caused it, even if the nodes' clocks disagree."
-                        + " Unrelated events are sorted by time (UTC).",
-                "-o wide adds the term and shows long details in full.",
-                "Reads the events of all nodes that answer, and warns about each node that"
-                        + " does not answer.");
-        node.describe(syntax, "all");
-        source.describe(syntax);
-        SharedOptions.last(syntax)
-                .about("show only the newest N events")
-                .takes(Integer.class, SharedOptions::count, value -> last = value);
-        timeRange.describe(syntax);
-        syntax.option("--type")
-                .label("TYPE,...")
-                .about("show only events of these types, such as leader_elected")
-                .split(",")
-                .takesAll(String.class, values -> types = values);
-        SharedOptions.follow(syntax)
-                .about("keep printing new events until you press Ctrl-C")
-                .flag(on -> follow = on);
-        syntax.examples(
-                "raftctl events --since 10m",
-                "raftctl events --follow --type config_changed,storage_fault",
-                "raftctl events -o jsonl --since 2026-01-31T12:00:00Z",
-                "raftctl events --data-dir n1/data --data-dir n2/data");
+    public EventsCommand() {
+        super(Effect.READS_CLUSTER, """
+                List what happened on all nodes
+                Sorts the events by Raft term. Within a term, an event comes after the events that
+                caused it, even if the nodes' clocks disagree. Unrelated events are sorted by time
+                (UTC).
+                -o wide adds the term and shows long details in full.
+                Reads the events of all nodes that answer, and warns about each node that does not
+                answer.
+                $ raftctl events --since 10m
+                $ raftctl events --follow --type config_changed,storage_fault
+                $ raftctl events -o jsonl --since 2026-01-31T12:00:00Z
+                $ raftctl events --data-dir n1/data --data-dir n2/data
+                """);
     }
 
     @Override
@@ -73,11 +63,12 @@ public final class EventsCommand extends Verb implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         checkOptions();
         TimeRangeOptions.Span span = timeRange.span(globals(), System.currentTimeMillis());
-        try (Journals journals =
-                follow ? JournalSourceOptions.following(globals()) : source.open(globals())) {
+        try (Journals journals = follow.isSet()
+                ? JournalSourceOptions.following(globals())
+                : source.open(globals())) {
             Journals.Batch first = source.first(globals(), journals.next());
             List<NodeEvent> found = first.found();
             String id = nodeAmong(found);
@@ -86,8 +77,8 @@ public final class EventsCommand extends Verb implements Callable<Integer> {
                     && (types.isEmpty() || types.contains(event.type()));
             List<NodeEvent> all =
                     EventOrder.ordered(found).stream().filter(shown).toList();
-            List<NodeEvent> rows = all.subList(Math.max(0, all.size() - last), all.size());
-            if (follow) {
+            List<NodeEvent> rows = all.subList(Math.max(0, all.size() - last.get()), all.size());
+            if (follow.isSet()) {
                 EventStream stream = new EventStream(globals(), "--follow", source, shown);
                 stream.begin(first, rows);
                 stream.follow(journals);
@@ -95,7 +86,6 @@ public final class EventsCommand extends Verb implements Callable<Integer> {
             Listing<NodeEvent> listing = EventRows.listing(globals());
             listing.add(rows);
             listing.end();
-            return 0;
         }
     }
 
@@ -118,11 +108,11 @@ public final class EventsCommand extends Verb implements Callable<Integer> {
     }
 
     private void checkOptions() {
-        if (follow && globals().format() == OutputFormat.JSON) {
+        if (follow.isSet() && globals().format() == OutputFormat.JSON) {
             throw Failure.usage("--follow cannot be used with -o json").withNext("-o jsonl");
         }
-        types = types.stream().map(EventsCommand::type).toList();
-        if (follow && (timeRange.hasEnd() || source.isStored())) {
+        types = typed.get().stream().map(EventsCommand::type).toList();
+        if (follow.isSet() && (timeRange.hasEnd() || source.isStored())) {
             throw Failure.usage("--follow cannot be used with "
                             + (timeRange.hasEnd() ? "--until" : "--data-dir"))
                     .withNext("omit --follow");

@@ -5,11 +5,11 @@ import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Value;
 import io.raftctl.events.CollectedEvents.Unread;
 import io.raftd.client.ClusterClient;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -27,24 +27,24 @@ final class JournalSourceOptions {
     /** How long a poll waits for a node. The first poll uses the normal request timeout instead. */
     private static final Duration TIMEOUT = Duration.ofMillis(500);
 
-    private List<Path> directories = List.of();
+    private final Value<List<Path>> directories;
 
     private final Set<String> warned = new HashSet<>();
 
-    void describe(Syntax syntax) {
-        SharedOptions.dataDirectory(syntax)
-                .about("read the events from the data directory of a running or stopped node;"
-                        + " can be repeated")
-                .takesAll(Path.class, values -> directories = values);
+    JournalSourceOptions(Syntax syntax) {
+        directories = SharedOptions.dataDirectory(syntax, """
+                read the events from the data directory of a running or stopped node; can be
+                repeated
+                """).repeatable();
     }
 
     boolean isStored() {
-        return !directories.isEmpty();
+        return !directories.get().isEmpty();
     }
 
     Journals open(Globals globals) {
         return isStored()
-                ? new StoredJournals(directories)
+                ? new StoredJournals(directories.get())
                 : running(globals, globals.clients().create());
     }
 

@@ -1,9 +1,11 @@
 package io.raftctl.inspect;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Flag;
 import io.raftctl.cli.NodeArgument;
 import io.raftctl.cli.SharedOptions;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.NodeMessage;
 import io.raftctl.events.TimeRangeOptions;
@@ -12,15 +14,13 @@ import io.raftctl.output.OutputFormat;
 import io.raftctl.output.Text;
 import io.raftd.protocol.wire.Response;
 import io.raftd.text.NameColumn;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /** {@code raftctl member messages} prints what the nodes write to their own logs. */
-public final class MemberMessagesCommand extends Verb implements Callable<Integer> {
+public final class MemberMessagesCommand extends Verb {
     private static final Duration INTERVAL = Duration.ofMillis(250);
 
     /** How long a node that hangs holds up the others' messages, unless --timeout is given. */
@@ -29,38 +29,31 @@ public final class MemberMessagesCommand extends Verb implements Callable<Intege
     private static final Listing.Shape<NodeMessage> JSON =
             new Listing.Shape<>("messages", List.of(), (json, message) -> message.json(json));
 
-    private final NodeArgument node = new NodeArgument();
-    private final TimeRangeOptions timeRange = new TimeRangeOptions();
-    private MessageLevel level = MessageLevel.INFO;
-    private int last = Integer.MAX_VALUE;
-    private boolean follow;
+    private final NodeArgument node = new NodeArgument(syntax, "all");
+    private final Value<MessageLevel> level = syntax.option(
+                    "--level LEVEL", MessageLevel.class, MessageLevel::parse, """
+            show messages down to this level: error, warn, info (default) or debug
+            """)
+            .orElse(MessageLevel.INFO);
+    private final Value<Integer> last =
+            SharedOptions.last(syntax, "show only the newest N messages").orElse(Integer.MAX_VALUE);
+    private final TimeRangeOptions timeRange = new TimeRangeOptions(syntax);
+    private final Flag follow =
+            SharedOptions.follow(syntax, "keep printing new messages until you press Ctrl-C");
     private NameColumn names = new NameColumn(0);
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Show the nodes' own messages",
-                "These are the lines that raftd writes to stderr or to its --log-file, merged by"
-                        + " the nodes' clocks (UTC). Needs the role admin, but no quorum.",
-                "Each node keeps its newest 256 KiB of messages in memory until it ends, and as"
-                        + " much again at the level debug, whatever its --log-level is. The"
-                        + " command says if messages that you asked for are gone.");
-        node.describe(syntax, "all");
-        syntax.option("--level")
-                .label("LEVEL")
-                .about("show messages down to this level: error, warn, info (default) or debug")
-                .takes(MessageLevel.class, MessageLevel::parse, value -> level = value);
-        SharedOptions.last(syntax)
-                .about("show only the newest N messages")
-                .takes(Integer.class, SharedOptions::count, value -> last = value);
-        timeRange.describe(syntax);
-        SharedOptions.follow(syntax)
-                .about("keep printing new messages until you press Ctrl-C")
-                .flag(on -> follow = on);
-        syntax.examples(
-                "raftctl member messages n2 --last 20",
-                "raftctl member messages --level warn --since 1h",
-                "raftctl member messages --follow --level debug -o jsonl");
+    public MemberMessagesCommand() {
+        super(Effect.READS_CLUSTER, """
+                Show the nodes' own messages
+                These are the lines that raftd writes to stderr or to its --log-file, merged by the
+                nodes' clocks (UTC). Needs the role admin, but no quorum.
+                Each node keeps its newest 256 KiB of messages in memory until it ends, and as much
+                again at the level debug, whatever its --log-level is. The command says if messages
+                that you asked for are gone.
+                $ raftctl member messages n2 --last 20
+                $ raftctl member messages --level warn --since 1h
+                $ raftctl member messages --follow --level debug -o jsonl
+                """);
     }
 
     @Override
@@ -69,20 +62,21 @@ public final class MemberMessagesCommand extends Verb implements Callable<Intege
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         checkOptions();
         TimeRangeOptions.Span span =
                 timeRange.span(globals(), globals().machine().currentTimeMillis());
-        MessageCursors cursors = new MessageCursors(level);
+        MessageCursors cursors = new MessageCursors(level.get());
         Listing<NodeMessage> listing = globals().output().listing(JSON);
-        try (AskedNodes nodes = new AskedNodes(globals(), node.name(), "messages", follow)) {
+        try (AskedNodes nodes =
+                new AskedNodes(globals(), node.name(), "messages", follow.isSet())) {
             Map<String, Response> first = nodes.first(cursors.request());
             names = NameColumn.of(Stream.concat(first.keySet().stream(), nodes.missing().stream()));
             if (timeRange.hasBeginning()) {
                 nodes.startedMs().forEach((id, startedMs) -> warnIfCutOff(id, startedMs, span));
             }
-            print(cursors.take(first), span, last, listing);
-            while (follow) {
+            print(cursors.take(first), span, last.get(), listing);
+            while (follow.isSet()) {
                 globals().pause(INTERVAL);
                 Map<String, Response> news =
                         nodes.again(cursors.request(), globals().timeout(POLL_TIMEOUT));
@@ -91,15 +85,14 @@ public final class MemberMessagesCommand extends Verb implements Callable<Intege
             if (globals().format().isJson()) {
                 listing.end(json -> json.strings("missingNodes", nodes.missing()));
             }
-            return 0;
         }
     }
 
     private void checkOptions() {
-        if (follow && globals().format() == OutputFormat.JSON) {
+        if (follow.isSet() && globals().format() == OutputFormat.JSON) {
             throw Failure.usage("--follow cannot be used with -o json").withNext("-o jsonl");
         }
-        if (follow && timeRange.hasEnd()) {
+        if (follow.isSet() && timeRange.hasEnd()) {
             throw Failure.usage("--follow cannot be used with --until").withNext("omit --follow");
         }
     }

@@ -1,42 +1,37 @@
 package io.raftctl.inspect;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.NodeArgument;
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.wire.Diagnose;
 import io.raftd.protocol.wire.Request;
 
-import java.util.concurrent.Callable;
-
 /** {@code raftctl member settings} prints the settings with which the nodes run. */
-public final class MemberSettingsCommand extends Verb implements Callable<Integer> {
+public final class MemberSettingsCommand extends Verb {
     private static final Request REQUEST = Request.newBuilder()
             .setDiagnose(Diagnose.newBuilder().setSettingsOnly(true))
             .build();
 
-    private final NodeArgument node = new NodeArgument();
+    private final NodeArgument node = new NodeArgument(syntax, "all");
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Show the nodes' settings side by side",
-                "Shows the values that are in force, and whether each comes from a flag, the"
-                        + " environment, the configuration file or a default. Those that differ"
-                        + " come first. Needs the role admin, but no quorum.",
-                "-o wide adds the settings without a value, and the file and line of each"
-                        + " setting. It also shows long values in full.");
-        node.describe(syntax, "all");
-        syntax.examples(
-                "raftctl member settings",
-                "raftctl member settings n2 -o wide",
-                "raftctl member settings -o json");
+    public MemberSettingsCommand() {
+        super(Effect.READS_CLUSTER, """
+                Show the nodes' settings side by side
+                Shows the values that are in force, and whether each comes from a flag, the
+                environment, the configuration file or a default. Those that differ come
+                first. Needs the role admin, but no quorum.
+                -o wide adds the settings without a value, and the file and line of each setting. It
+                also shows long values in full.
+                $ raftctl member settings
+                $ raftctl member settings n2 -o wide
+                $ raftctl member settings -o json
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         try (AskedNodes nodes = new AskedNodes(globals(), node.name(), "settings", false)) {
-            globals().output().print(SettingsDocument.of(nodes.first(REQUEST), nodes.missing()));
-            return 0;
+            print(SettingsDocument.of(nodes.first(REQUEST), nodes.missing()));
         }
     }
 }

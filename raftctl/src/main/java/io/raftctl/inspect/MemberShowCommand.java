@@ -1,9 +1,10 @@
 package io.raftctl.inspect;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.SuggestedCommands;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.NodeActivity;
@@ -13,11 +14,10 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Activity;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl member show} prints the page of one node, which the dashboard shows too. */
-public final class MemberShowCommand extends Verb implements Callable<Integer> {
+public final class MemberShowCommand extends Verb {
     /**
      * A node measures its process only when it is asked, and sends the result with the next answer.
      * So a rate of the process takes three requests.
@@ -26,28 +26,26 @@ public final class MemberShowCommand extends Verb implements Callable<Integer> {
 
     private static final Duration PAUSE = Duration.ofMillis(750);
 
-    private String name = "";
+    private final Value<String> name =
+            syntax.text("ID", "id or address of the node").required();
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Show one node on one page",
-                "Shows the node's role, log, disk, process, connections and alarms, and the"
-                        + " problems that concern it. Needs no quorum. Takes two seconds, to"
-                        + " measure the rates.",
-                "If the node does not answer, the page says why, and the exit code is still 0.");
-        syntax.parameter("ID")
-                .about("id or address of the node")
-                .takes(String.class, value -> name = value);
-        syntax.examples("raftctl member show n2", "raftctl member show 10.0.0.2:7001 -o json");
+    public MemberShowCommand() {
+        super(Effect.READS_CLUSTER, """
+                Show one node on one page
+                Shows the node's role, log, disk, process, connections and alarms, and the problems
+                that concern it. Needs no quorum. Takes two seconds, to measure the rates.
+                If the node does not answer, the page says why, and the exit code is still 0.
+                $ raftctl member show n2
+                $ raftctl member show 10.0.0.2:7001 -o json
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
-            FoundNodes found = FoundNodes.poll(probe, timeout, name);
-            MeasuredNode node = measure(probe, found, found.find(name), null);
+            FoundNodes found = FoundNodes.poll(probe, timeout, name.get());
+            MeasuredNode node = measure(probe, found, found.find(name.get()), null);
             for (int polls = 1; polls < POLLS && node.view().isReachable(); polls++) {
                 globals().pause(PAUSE);
                 found = FoundNodes.of(
@@ -55,8 +53,7 @@ public final class MemberShowCommand extends Verb implements Callable<Integer> {
                         found.probeResults().stream().map(probe::askAgain).toList());
                 node = measure(probe, found, same(node.view(), found), node);
             }
-            globals().output().print(new NodeDocument(node, SuggestedCommands.of(globals())));
-            return 0;
+            print(new NodeDocument(node, SuggestedCommands.of(globals())));
         }
     }
 
@@ -65,7 +62,7 @@ public final class MemberShowCommand extends Verb implements Callable<Integer> {
                 .filter(now -> now.name().equals(node.name())
                         && Objects.equals(now.diskId(), node.diskId()))
                 .findFirst()
-                .orElseThrow(() -> new Failure(ErrorCode.UNREACHABLE, name + " has gone"));
+                .orElseThrow(() -> new Failure(ErrorCode.UNREACHABLE, name.get() + " has gone"));
     }
 
     private MeasuredNode measure(

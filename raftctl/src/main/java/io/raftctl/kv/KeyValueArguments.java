@@ -3,8 +3,10 @@ package io.raftctl.kv;
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.TypedPasswords;
+import io.raftctl.cli.Value;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
@@ -15,7 +17,6 @@ import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The key and value arguments of {@code kv put} and {@code kv cas}. The value comes from the
@@ -25,39 +26,36 @@ public final class KeyValueArguments {
     /** The largest value that any node can be configured to accept. */
     private static final int MAX_VALUE_BYTES = 16 << 20;
 
-    private String key = "";
-    private @Nullable String text;
-    private @Nullable Path file;
+    private final Value<String> key;
+    private final Option<String> text;
+    private final Option<Path> file;
 
-    public void describe(Syntax syntax) {
-        syntax.parameter("KEY").about("the key").takes(String.class, value -> key = value);
-        syntax.optionalParameter("VALUE")
-                .about("the value; - reads it from standard input")
-                .takes(String.class, value -> text = value);
-        syntax.option("--file")
-                .label("FILE")
-                .about("read the value from a file; - is standard input")
-                .takes(Path.class, value -> file = value);
+    public KeyValueArguments(Syntax syntax) {
+        key = syntax.text("KEY", "the key").required();
+        text = syntax.text("VALUE", "the value; - reads it from standard input");
+        file = syntax.path("--file FILE", "read the value from a file; - is standard input");
     }
 
     public ByteString key() {
-        return KvCommand.key(key);
+        return KvCommand.key(key.get());
     }
 
     public ByteString value(Globals globals) {
-        if (text == null && file == null && key.indexOf('=') > 0) {
+        if (text.get() == null && file.get() == null && key.get().indexOf('=') > 0) {
             throw Failure.usage("VALUE is missing; put a space, not '=', between KEY and VALUE")
                     .withNext(withKeySplit(globals.invocation().arguments()));
         }
-        if ((text == null) == (file == null)) {
+        if ((text.get() == null) == (file.get() == null)) {
             throw Failure.usage(
-                            text == null ? "VALUE is missing" : "VALUE cannot be used with --file")
+                            text.get() == null
+                                    ? "VALUE is missing"
+                                    : "VALUE cannot be used with --file")
                     .withNext("give either a value or --file FILE");
         }
-        if (text != null && !text.equals("-")) {
-            return ByteString.copyFromUtf8(text);
+        if (text.get() != null && !text.get().equals("-")) {
+            return ByteString.copyFromUtf8(text.get());
         }
-        Path source = file == null || file.toString().equals("-") ? null : file;
+        Path source = file.get() == null || file.get().toString().equals("-") ? null : file.get();
         try (InputStream in =
                 source == null ? globals.console().in() : Files.newInputStream(source)) {
             byte[] bytes = in.readNBytes(MAX_VALUE_BYTES + 1);
@@ -84,7 +82,9 @@ public final class KeyValueArguments {
     private String withKeySplit(List<String> arguments) {
         StringBuilder line = new StringBuilder("raftctl");
         for (String argument : TypedPasswords.omit(arguments)) {
-            for (String word : argument.equals(key) ? key.split("=", 2) : new String[] {argument}) {
+            for (String word : argument.equals(key.get())
+                    ? key.get().split("=", 2)
+                    : new String[] {argument}) {
                 line.append(' ').append(ShellWord.of(word));
             }
         }

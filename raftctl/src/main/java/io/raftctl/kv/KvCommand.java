@@ -3,7 +3,6 @@ package io.raftctl.kv;
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.TypedKey;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
@@ -18,15 +17,15 @@ import org.jspecify.annotations.Nullable;
 public final class KvCommand extends VerbGroup {
     static final int MAX_KEY = 4096;
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about("Read and write keys");
-        syntax.examples(
-                "raftctl kv put greeting hello",
-                "raftctl kv get greeting",
-                "raftctl kv scan user/ --limit 10",
-                "raftctl kv incr visits",
-                "raftctl kv watch config/");
+    public KvCommand() {
+        super("""
+                Read and write keys
+                $ raftctl kv put greeting hello
+                $ raftctl kv get greeting
+                $ raftctl kv scan user/ --limit 10
+                $ raftctl kv incr visits
+                $ raftctl kv watch config/
+                """);
     }
 
     @Override

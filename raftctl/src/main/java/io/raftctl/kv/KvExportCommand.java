@@ -3,9 +3,11 @@ package io.raftctl.kv;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.raftctl.backup.BackupKeys;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Interrupts;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Option;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.KeyCursor;
 import io.raftctl.cluster.KeyTally;
@@ -20,20 +22,21 @@ import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.Phrases;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@code raftctl kv export}, which prints keys and their values as JSON lines. All keys
  * are read at the same revision.
  */
-final class KvExportCommand extends Verb implements Callable<Integer> {
-    private final SnapshotOption snapshot = new SnapshotOption();
-    private String prefix = "";
-    private @Nullable Long at;
+final class KvExportCommand extends Verb {
+    private final Value<String> prefix = syntax.text("PREFIX", """
+            export only keys that start with this text (default: all keys)
+            """).orElse("");
+    private final Option<Long> at =
+            syntax.number("--at REVISION", "export the keys as they were at this revision");
+    private final SnapshotOption snapshot = new SnapshotOption(syntax);
     private long exported;
 
     /**
@@ -44,41 +47,29 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
 
     private final KeyTally leftOut = new KeyTally();
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Print keys as JSON lines",
-                "All keys are read at one revision. The line of an expiring key has its"
-                        + " deadline in 'expiresAt', and its lease in 'lease'. Locks and"
-                        + " expired keys are left out."
-                        + " 'raftctl kv import' reads this format.",
-                "With --at, the deadline of a key that has changed since comes from a replay of"
-                        + " the log, which needs the role admin. If that fails, the exit code"
-                        + " is 11.",
-                "If the export fails, its last line says so, and the import refuses it.",
-                SnapshotOption.HELP
-                        + " It does so before it prints any key, so input from a pipe is first"
-                        + " copied to TMPDIR (default /tmp).");
-        syntax.optionalParameter("PREFIX")
-                .about("export only keys that start with this text (default: all keys)")
-                .takes(String.class, value -> prefix = value);
-        syntax.option("--at")
-                .label("REVISION")
-                .about("export the keys as they were at this revision")
-                .takes(Long.class, value -> at = value);
-        snapshot.describe(syntax);
-        syntax.examples(
-                "raftctl kv export config/ >config.jsonl",
-                "raftctl kv export config/ --at 1200 | raftctl kv import - --yes",
-                "raftctl kv export config/ --snapshot backup.snap >config.jsonl");
+    KvExportCommand() {
+        super(Effect.READS_CLUSTER, """
+                Print keys as JSON lines
+                All keys are read at one revision. The line of an expiring key has its deadline in
+                'expiresAt', and its lease in 'lease'. Locks and expired keys are left out. 'raftctl
+                kv import' reads this format.
+                With --at, the deadline of a key that has changed since comes from a replay of the
+                log, which needs the role admin. If that fails, the exit code is 11.
+                If the export fails, its last line says so, and the import refuses it.
+                %s It does so before it prints any key, so input from a pipe is first copied to
+                TMPDIR (default /tmp).
+                $ raftctl kv export config/ >config.jsonl
+                $ raftctl kv export config/ --at 1200 | raftctl kv import - --yes
+                $ raftctl kv export config/ --snapshot backup.snap >config.jsonl
+                """.formatted(SnapshotOption.HELP));
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         KvCommand.checkStreamFormat(globals(), "kv export");
         globals().output().indivisible();
-        snapshot.checkAbsent(false, at);
-        KeyRange range = KeyRange.prefix(prefix.getBytes(UTF_8));
+        snapshot.checkAbsent(false, at.get());
+        KeyRange range = KeyRange.prefix(prefix.get().getBytes(UTF_8));
         Path path = snapshot.path();
         long revision;
         Interrupts interrupts = Interrupts.ofThisThread();
@@ -97,18 +88,19 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
             lineIsOpen = false;
         }
         if (exported + leftOut.count() == 0) {
-            KvCommand.explainNoMatch(globals(), prefix, snapshot.words());
+            KvCommand.explainNoMatch(globals(), prefix.get(), snapshot.words());
         }
         if (!globals().format().isJson()) {
             globals()
                     .say("Exported " + Phrases.count(exported, "key")
-                            + (prefix.isEmpty() ? "" : " with the prefix '" + prefix + "'")
+                            + (prefix.get().isEmpty()
+                                    ? ""
+                                    : " with the prefix '" + prefix.get() + "'")
                             + " at revision " + revision
                             + (leftOut.count() == 0
                                     ? ""
                                     : "; left out as locks or expired: " + leftOut));
         }
-        return 0;
     }
 
     /** Ends the output with a line that no import accepts, because a pipe hides the exit code. */
@@ -125,7 +117,7 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
     }
 
     private long exportCluster(KeyRange range) {
-        long revision = at == null ? 0 : KvCommand.revision("--at", at);
+        long revision = at.get() == null ? 0 : KvCommand.revision("--at", at.get());
         try (ClusterClient client = globals().clients().forBulk()) {
             KvRequests requests = new KvRequests(globals(), client);
             LongConsumer meter = globals().delayedProgress().begin("Exporting", ByteMeters.UNKNOWN);
@@ -135,7 +127,7 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
                 return page;
             });
             ExportDeadlines deadlines =
-                    new ExportDeadlines(globals(), client, pinned::revision, at != null);
+                    new ExportDeadlines(globals(), client, pinned::revision, at.get() != null);
             long read = export(pinned.keys(range), pinned::revision, deadlines::of);
             deadlines.checkKnown();
             return read;

@@ -1,9 +1,10 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.TypedKey;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Column;
 import io.raftctl.output.Listing;
@@ -12,36 +13,33 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangePage;
 import io.raftd.text.Step;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@code raftctl kv history}, which lists the changes of one key that are still in the
  * cluster's history.
  */
-final class KvHistoryCommand extends Verb implements Callable<Integer> {
-    private String key = "";
+final class KvHistoryCommand extends Verb {
+    private final Value<String> key = syntax.text("KEY", "the key").required();
 
     /** A change, with the index of the log entry that made it, if that is known. */
     private record Change(KeyValue kv, @Nullable Long index) {}
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "List the recent changes of a key",
-                "Lists puts and deletes, oldest first. 'raftctl status' shows how far"
-                        + " back the history reaches. The exit code is 7 if the history has no"
-                        + " change of the key.",
-                "INDEX is the log entry that made the change, which 'raftctl undo --index' takes.");
-        syntax.parameter("KEY").about("the key").takes(String.class, value -> key = value);
-        syntax.examples("raftctl kv history greeting", "raftctl kv history greeting -o json");
+    KvHistoryCommand() {
+        super(Effect.READS_CLUSTER, """
+                List the recent changes of a key
+                Lists puts and deletes, oldest first. 'raftctl status' shows how far back the
+                history reaches. The exit code is 7 if the history has no change of the key.
+                INDEX is the log entry that made the change, which 'raftctl undo --index' takes.
+                $ raftctl kv history greeting
+                $ raftctl kv history greeting -o json
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         try (ClusterClient client = globals().clients().forBulk()) {
-            list(new KvRequests(globals(), client), key);
-            return 0;
+            list(new KvRequests(globals(), client), key.get());
         }
     }
 

@@ -6,11 +6,13 @@ import io.raftctl.backup.OldKey;
 import io.raftctl.backup.SizeChange;
 import io.raftctl.backup.StateSpace;
 import io.raftctl.cli.ChangePlan;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Flag;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cli.SharedOptions;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.Store;
 import io.raftctl.cluster.WideTxn;
@@ -29,7 +31,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -37,49 +38,43 @@ import org.jspecify.annotations.Nullable;
  * Implements {@code raftctl kv import}. The command validates the whole input file and compares it
  * with the stored keys. It then writes the new and changed keys in batches.
  */
-final class KvImportCommand extends Verb implements Callable<Integer> {
+final class KvImportCommand extends Verb {
     /**
      * The minimum number of keys for which progress is shown. A smaller import ends too quickly.
      */
     private static final int KEYS_FOR_PROGRESS = 5000;
 
-    private Path path = Path.of("-");
-    private boolean dryRun;
+    private final Value<Path> path = syntax.path(
+                    "FILE", "the file (default -, which is standard input)")
+            .orElse(Path.of("-"));
+    private final Flag dryRun = SharedOptions.dryRun(syntax);
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Import keys from a file of JSON lines",
-                "Each line is an object with 'key' and 'value', or with 'keyBase64' and"
-                        + " 'valueBase64'. With 'expiresAt', the key expires at that time, and"
-                        + " keys with the same 'lease' share a new one. Other"
-                        + " fields than those of 'raftctl kv export' are refused."
-                        + " The whole file is checked before the first write. The"
-                        + " command asks for confirmation before it replaces a value. It never"
-                        + " deletes a key. If a key is repeated, its last line counts.",
-                "A large file is imported in several writes. If the import stops partway,"
-                        + " you can run the command again."
-                        + " The keys wait in TMPDIR (default /tmp).");
-        syntax.optionalParameter("FILE")
-                .about("the file (default -, which is standard input)")
-                .takes(Path.class, value -> path = value);
-        SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
-        globals().fence().describe(syntax);
-        syntax.examples(
-                "raftctl kv import config.jsonl",
-                "gunzip <keys.jsonl.gz | raftctl kv import - --yes");
+    KvImportCommand() {
+        super(Effect.CHANGES_KEYS, """
+                Import keys from a file of JSON lines
+                Each line is an object with 'key' and 'value', or with 'keyBase64' and
+                'valueBase64'. With 'expiresAt', the key expires at that time, and keys with the
+                same 'lease' share a new one. Other fields than those of 'raftctl kv export' are
+                refused. The whole file is checked before the first write. The command asks for
+                confirmation before it replaces a value. It never deletes a key. If a key is
+                repeated, its last line counts.
+                A large file is imported in several writes. If the import stops partway, you can run
+                the command again. The keys wait in TMPDIR (default /tmp).
+                $ raftctl kv import config.jsonl
+                $ gunzip <keys.jsonl.gz | raftctl kv import - --yes
+                """);
     }
 
     @Override
-    public Integer call() throws IOException {
-        if (InputFile.isStream(path)
+    protected void run() throws IOException {
+        if (InputFile.isStream(path.get())
                 && (globals().console().isTerminal("STDIN")
                         || globals().invocation().isScriptOnStdin())) {
             throw Failure.usage("standard input is not a file of keys")
                     .withNext(Step.run("kv", "import", "FILE"));
         }
         InputFile input =
-                new InputFile(path, globals().console().in(), globals().delayedProgress());
+                new InputFile(path.get(), globals().console().in(), globals().delayedProgress());
         try (ImportFile file = new ImportFile(
                         input,
                         RewindableFile.scratch(globals().console().environment()),
@@ -91,7 +86,7 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
             } else if (file.keys() == 0) {
                 // A killed export leaves the same input as one without keys, so this is no error.
                 globals().warn(input.name() + " is empty, so there is nothing to import");
-                if (InputFile.isStream(path)) {
+                if (InputFile.isStream(path.get())) {
                     globals().say("If you expected keys, check the command that feeds the pipe");
                 }
             }
@@ -106,20 +101,16 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
                             + ", of which the cluster has " + (planned.keys - planned.created),
                     planned.summary());
             if (planned.created + planned.replaced == 0) {
-                globals().output().print("unchanged", planned::json);
-            } else if (plan.confirmOrPrint(globals(), dryRun, planned::json)) {
+                print("unchanged", planned::json);
+            } else if (plan.confirmOrPrint(globals(), dryRun.isSet(), planned::json)) {
                 Pass done = write(client, file, planned.created == planned.keys);
-                globals()
-                        .output()
-                        .print(
-                                "Imported " + Phrases.count(done.keys, "key") + ": "
-                                        + done.summary(),
-                                done::json);
+                print(
+                        "Imported " + Phrases.count(done.keys, "key") + ": " + done.summary(),
+                        done::json);
             } else {
                 StateSpace.of(Store.of(client))
                         .report(globals(), planned.leastGrowth.bytes(), planned.mostGrowth.bytes());
             }
-            return 0;
         }
     }
 
@@ -304,7 +295,7 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
         }
 
         void json(Json json) {
-            json.change(dryRun, created + replaced > 0)
+            json.change(dryRun.isSet(), created + replaced > 0)
                     .put("keys", keys)
                     .put("created", created)
                     .put("replaced", replaced)

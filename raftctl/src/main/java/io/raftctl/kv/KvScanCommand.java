@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.backup.BackupKeys;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Flag;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.KeyCursor;
 import io.raftctl.output.Column;
@@ -17,14 +19,13 @@ import io.raftd.protocol.wire.Item;
 import io.raftd.protocol.wire.Scan;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
 /**
  * Implements {@code raftctl kv scan}, which lists the keys with a given prefix. It fetches and
  * prints one page at a time.
  */
-final class KvScanCommand extends Verb implements Callable<Integer> {
+final class KvScanCommand extends Verb {
     private static final Listing.Shape<KeyValue> SHAPE = new Listing.Shape<>(
             "items",
             List.of(
@@ -41,71 +42,57 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
             List.of(Column.of("KEY", KeyValue::keyText)),
             (json, item) -> json.bytes("key", item.key().toByteArray()));
 
-    private final SnapshotOption snapshot = new SnapshotOption();
-    private String prefix = "";
-    private long limit = Long.MAX_VALUE;
-    private boolean stale;
-    private boolean keysOnly;
-    private boolean countOnly;
+    private final Value<String> prefix = syntax.text("PREFIX", """
+            list only keys that start with this text (default: all keys)
+            """).orElse("");
+    private final Value<Long> limit =
+            syntax.number("--limit N", "list at most N keys").orElse(Long.MAX_VALUE);
+    private final Flag stale =
+            syntax.flag("--stale", "read from any node; the result may be stale");
+    private final Flag keysOnly = syntax.flag("--keys-only", "list the keys without their values");
+    private final Flag countOnly = syntax.flag("--count-only", "print only the number of keys");
+    private final SnapshotOption snapshot = new SnapshotOption(syntax);
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "List keys by prefix",
-                "Keys are listed in byte order. The table shortens long values unless"
-                        + " you use -o wide. It shows an empty value as \"\".",
-                "A long list is read in pages, all at one revision. The exit code is 7 if the"
-                        + " history drops that revision before the list is complete.",
-                SnapshotOption.HELP);
-        syntax.optionalParameter("PREFIX")
-                .about("list only keys that start with this text (default: all keys)")
-                .takes(String.class, value -> prefix = value);
-        syntax.option("--limit")
-                .label("N")
-                .about("list at most N keys")
-                .takes(Long.class, value -> limit = value);
-        syntax.option("--stale")
-                .about("read from any node; the result may be stale")
-                .flag(on -> stale = on);
-        syntax.option("--keys-only")
-                .about("list the keys without their values")
-                .flag(on -> keysOnly = on);
-        syntax.option("--count-only")
-                .about("print only the number of keys")
-                .flag(on -> countOnly = on);
-        snapshot.describe(syntax);
-        syntax.examples(
-                "raftctl kv scan",
-                "raftctl kv scan user/ --limit 10",
-                "raftctl kv scan user/ --snapshot backup.snap",
-                "raftctl kv scan user/ -o jsonl | jq -r .key");
+    KvScanCommand() {
+        super(Effect.READS_CLUSTER, """
+                List keys by prefix
+                Keys are listed in byte order. The table shortens long values unless you use -o
+                wide. It shows an empty value as "".
+                A long list is read in pages, all at one revision. The exit code is 7 if the history
+                drops that revision before the list is complete.
+                %s
+                $ raftctl kv scan
+                $ raftctl kv scan user/ --limit 10
+                $ raftctl kv scan user/ --snapshot backup.snap
+                $ raftctl kv scan user/ -o jsonl | jq -r .key
+                """.formatted(SnapshotOption.HELP));
     }
 
     @Override
-    public Integer call() {
-        if (limit < 1) {
-            throw Failure.usage("--limit " + limit + " is less than 1")
+    protected void run() {
+        if (limit.get() < 1) {
+            throw Failure.usage("--limit " + limit.get() + " is less than 1")
                     .withNext("omit --limit to list all keys");
         }
-        snapshot.checkAbsent(stale, null);
-        if (countOnly) {
-            return printCount();
+        snapshot.checkAbsent(stale.isSet(), null);
+        if (countOnly.isSet()) {
+            printCount();
+            return;
         }
-        Listing<KeyValue> listing = globals().output().listing(keysOnly ? KEYS : SHAPE);
+        Listing<KeyValue> listing = globals().output().listing(keysOnly.isSet() ? KEYS : SHAPE);
         Path path = snapshot.path();
         long listed = path == null
                 ? listCluster(listing)
                 : BackupKeys.read(globals(), path, backup -> listBackup(backup, listing::add));
         listing.end();
         if (listed == 0) {
-            KvCommand.explainNoMatch(globals(), prefix, snapshot.words());
+            KvCommand.explainNoMatch(globals(), prefix.get(), snapshot.words());
         }
-        return 0;
     }
 
-    private int printCount() {
-        if (keysOnly || limit != Long.MAX_VALUE) {
-            String other = keysOnly ? "--keys-only" : "--limit";
+    private void printCount() {
+        if (keysOnly.isSet() || limit.get() != Long.MAX_VALUE) {
+            String other = keysOnly.isSet() ? "--keys-only" : "--limit";
             throw Failure.usage("--count-only cannot be used with " + other)
                     .withNext("omit " + other);
         }
@@ -113,22 +100,22 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
         long count = path == null
                 ? countCluster()
                 : BackupKeys.read(globals(), path, backup -> listBackup(backup, page -> {}));
-        globals().output().print(String.valueOf(count), json -> json.put("count", count));
-        return 0;
+        print(String.valueOf(count), json -> json.put("count", count));
     }
 
     private long countCluster() {
         try (ClusterClient client = globals().clients().forBulk()) {
-            return Branch.total(client, ByteString.copyFromUtf8(prefix), stale).keys();
+            return Branch.total(client, ByteString.copyFromUtf8(prefix.get()), stale.isSet())
+                    .keys();
         }
     }
 
     private long listBackup(BackupKeys backup, Consumer<List<KeyValue>> pages) {
-        var keys = backup.keys(KeyRange.prefix(prefix.getBytes(UTF_8)));
+        var keys = backup.keys(KeyRange.prefix(prefix.get().getBytes(UTF_8)));
         long listed = 0;
-        while (keys.hasNextPage() && listed < limit) {
+        while (keys.hasNextPage() && listed < limit.get()) {
             List<KeyValue> page = keys.nextPage().stream()
-                    .limit(limit - listed)
+                    .limit(limit.get() - listed)
                     .map(item -> KeyValue.of(item, backup.revision()))
                     .toList();
             pages.accept(page);
@@ -140,25 +127,25 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
     private long listCluster(Listing<KeyValue> listing) {
         try (ClusterClient client = globals().clients().forBulk()) {
             Scan.Builder scan = Scan.newBuilder()
-                    .setPrefix(ByteString.copyFromUtf8(prefix))
-                    .setStale(stale)
-                    .setDetail(keysOnly ? Scan.Detail.KEYS : Scan.Detail.ITEMS)
+                    .setPrefix(ByteString.copyFromUtf8(prefix.get()))
+                    .setStale(stale.isSet())
+                    .setDetail(keysOnly.isSet() ? Scan.Detail.KEYS : Scan.Detail.ITEMS)
                     .setHold(true);
             KeyCursor<Item> keys = KeyCursor.scan(scan, next -> checked(client.scan(next)));
-            long left = limit;
+            long left = limit.get();
             while (keys.hasNextPage() && left > 0) {
                 scan.setLimit((int) Math.min(left, Integer.MAX_VALUE));
                 List<Item> page = keys.nextPage();
                 listing.add(items(page, scan.getRevision()));
                 left -= page.size();
             }
-            return limit - left;
+            return limit.get() - left;
         }
     }
 
     private Outcome checked(Outcome outcome) {
         if (!outcome.ok()) {
-            throw KvFailures.ofRead(outcome, stale);
+            throw KvFailures.ofRead(outcome, stale.isSet());
         }
         return outcome;
     }

@@ -1,23 +1,23 @@
 package io.raftctl.leader;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import io.raftctl.diagnosis.Assessment;
 import io.raftctl.view.ClusterView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
-
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl leader} groups the commands that show the leader or transfer leadership. */
 public final class LeaderCommand extends VerbGroup {
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about("Show the leader or hand leadership over");
-        syntax.examples(
-                "raftctl leader show", "raftctl leader transfer n2", "raftctl leader step-down");
+    public LeaderCommand() {
+        super("""
+                Show the leader or hand leadership over
+                $ raftctl leader show
+                $ raftctl leader transfer n2
+                $ raftctl leader step-down
+                """);
     }
 
     @Override

@@ -34,7 +34,7 @@ final class LeadershipTransfer {
      *
      * @param name the target's id or address, or null to let the leader choose
      */
-    int to(@Nullable String name) {
+    void to(@Nullable String name) {
         try (ClusterProbe probe = new ClusterProbe(globals)) {
             ClusterView view = probe.view(Inquiry.LEADER);
             String from = LeaderCommand.required(view);
@@ -61,7 +61,6 @@ final class LeadershipTransfer {
                 explain(done.getLeader() + " leads now, in term " + done.getTerm());
                 warnOfHigherPriority(view, done.getLeader());
             }
-            return 0;
         }
     }
 

@@ -1,7 +1,8 @@
 package io.raftctl.lease;
 
 import com.google.protobuf.ByteString;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import io.raftctl.output.Column;
@@ -9,15 +10,13 @@ import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.Listing;
 import io.raftctl.output.TextPage;
-import io.raftd.client.ClusterClient;
 import io.raftd.protocol.wire.LeaseList;
 import io.raftd.text.Phrases;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl leases} lists all leases, or shows one with its keys. */
-public final class LeasesCommand extends VerbGroup implements Callable<Integer> {
+public final class LeasesCommand extends VerbGroup {
     private static final List<Column<LeaseList.Entry>> COLUMNS = List.of(
             Column.of("ID", LeasePages::id),
             Column.of("TTL", lease -> Phrases.cell(Phrases.duration(lease.getTtlMs()))),
@@ -28,23 +27,19 @@ public final class LeasesCommand extends VerbGroup implements Callable<Integer> 
                     "FIRST-KEY",
                     lease -> lease.getKeysCount() == 0 ? null : lease.getKeys(0).toStringUtf8()));
 
-    private @Nullable Long id;
+    private final Option<Long> id =
+            syntax.option("LEASE", Long.class, LeasePages::parseId, "the id of one lease");
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "List and revoke the timers that delete keys",
-                "Locks, keys with a --ttl and etcd's clients use leases. The owner is the key"
-                        + " prefix of the certificate that asked for the lease. If you name a"
-                        + " lease, the command lists its keys, or exits with code 7 if it has"
-                        + " ended.");
-        syntax.optionalParameter("LEASE")
-                .about("the id of one lease")
-                .takes(Long.class, LeasePages::parseId, value -> id = value);
-        syntax.examples(
-                "raftctl leases",
-                "raftctl leases 694d7b2c1e0f3a05",
-                "raftctl leases revoke --empty");
+    public LeasesCommand() {
+        super(Effect.READS_CLUSTER, """
+                List and revoke the timers that delete keys
+                Locks, keys with a --ttl and etcd's clients use leases. The owner is the key prefix
+                of the certificate that asked for the lease. If you name a lease, the command lists
+                its keys, or exits with code 7 if it has ended.
+                $ raftctl leases
+                $ raftctl leases 694d7b2c1e0f3a05
+                $ raftctl leases revoke --empty
+                """);
     }
 
     @Override
@@ -53,19 +48,16 @@ public final class LeasesCommand extends VerbGroup implements Callable<Integer> 
     }
 
     @Override
-    public Integer call() {
-        try (ClusterClient client = globals().clients().create()) {
-            LeasePages pages = new LeasePages(client);
-            if (id == null) {
-                Listing<LeaseList.Entry> listing = globals()
-                        .output()
-                        .listing(new Listing.Shape<>("leases", COLUMNS, LeasesCommand::write));
-                pages.forEachPage(listing::add);
-                listing.end();
-            } else {
-                globals().output().print(new OneLease(pages.get(id)));
-            }
-            return 0;
+    protected void run() {
+        LeasePages pages = new LeasePages(client());
+        if (id.get() == null) {
+            Listing<LeaseList.Entry> listing = globals()
+                    .output()
+                    .listing(new Listing.Shape<>("leases", COLUMNS, LeasesCommand::write));
+            pages.forEachPage(listing::add);
+            listing.end();
+        } else {
+            print(new OneLease(pages.get(id.get())));
         }
     }
 

@@ -1,12 +1,15 @@
 package io.raftctl.lease;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Flag;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.LockFence;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cli.SharedOptions;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftd.client.AsyncClient;
 import io.raftd.client.ClusterClient;
@@ -20,59 +23,46 @@ import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl leases revoke} ends leases before their time, and deletes their keys. */
-final class LeasesRevokeCommand extends Verb implements Callable<Integer> {
+final class LeasesRevokeCommand extends Verb {
     private static final int AT_ONCE = 256;
 
-    private List<String> ids = List.of();
-    private @Nullable String owner;
-    private boolean empty;
-    private boolean dryRun;
+    private final Value<List<String>> ids =
+            syntax.text("LEASE", "the id of a lease").repeatable();
+    private final Flag empty = syntax.flag("--empty", "only leases without keys");
+    private final Option<String> owner =
+            syntax.text("--owner PREFIX", "only leases with this owner").narrowing();
+    private final Flag dryRun =
+            SharedOptions.dryRun(syntax, "count the leases, and change nothing");
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "End leases and delete their keys",
-                "Name the leases, or choose them with --empty and --owner. A program whose lease"
-                        + " is revoked loses its locks, and notices that only at its next"
-                        + " renewal.");
-        syntax.parameters("LEASE", 0)
-                .about("the id of a lease")
-                .takesAll(String.class, values -> ids = values);
-        syntax.option("--empty").about("only leases without keys").flag(on -> empty = on);
-        syntax.option("--owner")
-                .label("PREFIX")
-                .about("only leases with this owner")
-                .takes(String.class, value -> owner = value);
-        SharedOptions.dryRun(syntax)
-                .about("count the leases, and change nothing")
-                .flag(on -> dryRun = on);
-        globals().fence().describe(syntax);
-        syntax.examples(
-                "raftctl leases revoke 694d7b2c1e0f3a05",
-                "raftctl leases revoke --empty --owner web/ --dry-run");
+    LeasesRevokeCommand() {
+        super(Effect.CHANGES_KEYS, """
+                End leases and delete their keys
+                Name the leases, or choose them with --empty and --owner. A program whose lease is
+                revoked loses its locks, and notices that only at its next renewal.
+                $ raftctl leases revoke 694d7b2c1e0f3a05
+                $ raftctl leases revoke --empty --owner web/ --dry-run
+                """);
     }
 
     @Override
-    public Integer call() {
-        if (ids.isEmpty() && !empty && owner == null) {
+    protected void run() {
+        if (ids.get().isEmpty() && !empty.isSet() && owner.get() == null) {
             throw Failure.usage("LEASE is missing")
                     .withNext("name a lease from 'raftctl leases', or give --empty or --owner");
         }
-        List<Long> named = ids.stream().map(LeasePages::parseId).distinct().toList();
-        try (ClusterClient client = globals().clients().create()) {
-            List<LeaseList.Entry> chosen = choose(new LeasePages(client), named);
-            if (!dryRun && !chosen.isEmpty()) {
-                globals().confirmation().ask("Revoke " + describe(chosen) + "?");
-                chosen = revoke(chosen, globals().fence().at(client));
-            }
-            print(chosen);
-            return 0;
+        List<Long> named =
+                ids.get().stream().map(LeasePages::parseId).distinct().toList();
+        ClusterClient client = client();
+        List<LeaseList.Entry> chosen = choose(new LeasePages(client), named);
+        if (!dryRun.isSet() && !chosen.isEmpty()) {
+            globals().confirmation().ask("Revoke " + describe(chosen) + "?");
+            chosen = revoke(chosen, globals().fence().at(client));
         }
+        print(chosen);
     }
 
     private List<LeaseList.Entry> choose(LeasePages pages, List<Long> named) {
@@ -85,8 +75,8 @@ final class LeasesRevokeCommand extends Verb implements Callable<Integer> {
     }
 
     private boolean matches(LeaseList.Entry lease) {
-        return (!empty || lease.getKeysCount() == 0)
-                && (owner == null || lease.getOwner().toStringUtf8().equals(owner));
+        return (!empty.isSet() || lease.getKeysCount() == 0)
+                && (owner.get() == null || lease.getOwner().toStringUtf8().equals(owner.get()));
     }
 
     /** Returns the leases that were revoked. Others have ended or got a key in the meantime. */
@@ -139,7 +129,7 @@ final class LeasesRevokeCommand extends Verb implements Callable<Integer> {
 
     private Request request(LeaseList.Entry lease, @Nullable Fence fence) {
         LeaseOp.Revoke.Builder revoke =
-                LeaseOp.Revoke.newBuilder().setId(lease.getId()).setIfEmpty(empty);
+                LeaseOp.Revoke.newBuilder().setId(lease.getId()).setIfEmpty(empty.isSet());
         Request.Builder request =
                 Request.newBuilder().setLease(LeaseOp.newBuilder().setRevoke(revoke));
         return (fence == null ? request : request.setFence(fence)).build();
@@ -155,12 +145,12 @@ final class LeasesRevokeCommand extends Verb implements Callable<Integer> {
     }
 
     private void print(List<LeaseList.Entry> leases) {
-        String done = (dryRun ? "Would revoke " : "Revoked ") + describe(leases);
+        String done = (dryRun.isSet() ? "Would revoke " : "Revoked ") + describe(leases);
         globals()
                 .output()
                 .print(
                         leases.isEmpty() ? "unchanged" : done,
-                        json -> json.change(dryRun, !leases.isEmpty())
+                        json -> json.change(dryRun.isSet(), !leases.isEmpty())
                                 .put("leases", leases.size())
                                 .put("keys", keys(leases)));
     }

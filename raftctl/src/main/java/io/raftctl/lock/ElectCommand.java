@@ -1,6 +1,6 @@
 package io.raftctl.lock;
 
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
 import io.raftctl.process.ChildCommand;
 import io.raftd.client.api.HeldLock;
 
@@ -9,19 +9,17 @@ import io.raftd.client.api.HeldLock;
  * for a lock, and the machine that holds the lock runs the service.
  */
 public final class ElectCommand extends JobVerb {
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Keep a service running on one machine",
-                "Run this command on each machine. One machine gets the lock and runs CMD,"
-                        + " as with raftctl lock. If that machine loses the lock, it stops CMD"
-                        + " and waits to be elected again. CMD must stay in the foreground.",
-                "If CMD exits by itself or raftctl gets a signal, raftctl releases the lock"
-                        + " and exits with CMD's exit code.");
-        describeJob(syntax);
-        syntax.examples(
-                "raftctl elect scheduler -- ./scheduler --foreground",
-                "raftctl elect mailer --ttl 1m --grace 20s -- ./mailer");
+    public ElectCommand() {
+        super(Effect.ADJUSTS_CLUSTER, """
+                Keep a service running on one machine
+                Run this command on each machine. One machine gets the lock and runs CMD, as with
+                raftctl lock. If that machine loses the lock, it stops CMD and waits to be elected
+                again. CMD must stay in the foreground.
+                If CMD exits by itself or raftctl gets a signal, raftctl releases the lock and exits
+                with CMD's exit code.
+                $ raftctl elect scheduler -- ./scheduler --foreground
+                $ raftctl elect mailer --ttl 1m --grace 20s -- ./mailer
+                """);
     }
 
     @Override

@@ -2,8 +2,11 @@ package io.raftctl.lock;
 
 import io.raftctl.cli.CodedException;
 import io.raftctl.cli.CommandExit;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Flag;
+import io.raftctl.cli.Option;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.process.StopSignals;
 import io.raftd.client.api.RaftdException;
@@ -12,40 +15,35 @@ import io.raftd.units.Quantities;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The base class of {@code raftctl lock}, {@code elect} and {@code once}, which all run a user's
  * command while holding a lock. It defines their common arguments and exit codes.
  */
-abstract class JobVerb extends Verb implements Callable<Integer> {
-    private String name = "";
-    private List<String> command = List.of();
-    private @Nullable Duration ttl;
-    private @Nullable Duration grace;
-    private boolean fenced = true;
+abstract class JobVerb extends Verb {
+    private final Value<String> name;
+    private final Value<List<String>> command;
+    private final Option<Duration> ttl;
+    private final Option<Duration> grace;
+    private final Flag noFence;
 
-    final void describeJob(Syntax syntax) {
-        syntax.parameter("LOCK")
-                .about("the name of the lock")
-                .takes(String.class, LockNames::parse, value -> name = value);
-        syntax.parameters("CMD", 1)
-                .about("the program and its arguments; no shell is used")
-                .takesAll(String.class, words -> command = words);
-        syntax.option("--ttl")
-                .label("DURATION")
-                .about("how long the lock lasts if raftctl cannot reach the cluster (default"
-                        + " 15s)")
-                .takes(Duration.class, value -> ttl = value);
-        syntax.option("--grace")
-                .label("DURATION")
-                .about("how long CMD has to stop after SIGTERM, before it gets SIGKILL; must be"
-                        + " at least 500ms below --ttl (default 5s)")
-                .takes(Duration.class, JobVerb::durationOrZero, value -> grace = value);
-        syntax.option("--no-fence")
-                .about("allow CMD's writes to raftd even after the lock is lost")
-                .flag(on -> fenced = !on);
+    JobVerb(Effect effect, String help) {
+        super(effect, help);
+        name = syntax.option("LOCK", String.class, LockNames::parse, "the name of the lock")
+                .required();
+        command = syntax.text("CMD", "the program and its arguments; no shell is used")
+                .oneOrMore();
+        ttl = syntax.last().duration("--ttl DURATION", """
+                how long the lock lasts if raftctl cannot reach the cluster (default 15s)
+                """);
+        grace = syntax.last()
+                .option("--grace DURATION", Duration.class, JobVerb::durationOrZero, """
+                how long CMD has to stop after SIGTERM, before it gets SIGKILL; must be at least
+                500ms below --ttl (default 5s)
+                """);
+        noFence = syntax.last().flag("--no-fence", """
+                allow CMD's writes to raftd even after the lock is lost
+                """);
     }
 
     static Duration durationOrZero(String text) {
@@ -64,23 +62,25 @@ abstract class JobVerb extends Verb implements Callable<Integer> {
 
     @Override
     protected final List<String> userCommand() {
-        return command;
+        return command.get();
     }
 
     @Override
-    public final Integer call() {
+    protected final void run() {
         checkSeparator();
-        LockTimes times = LockTimes.of(ttl, grace);
+        LockTimes times = LockTimes.of(ttl.get(), grace.get());
         // At a prompt for the password, Ctrl-C is not yet a signal for the job.
         globals().connection().login().get();
         try (StopSignals signals = new StopSignals()) {
-            try (LockedJob job = new LockedJob(globals(), name, command, times, fenced, signals)) {
-                return run(job);
+            try (LockedJob job = new LockedJob(
+                    globals(), name.get(), command.get(), times, !noFence.isSet(), signals)) {
+                exitWith(run(job));
             } catch (InterruptedException e) {
-                return signals.exit();
+                exitWith(signals.exit());
             } catch (RaftdException | CodedException | UncheckedIOException e) {
                 if (Thread.interrupted()) {
-                    return signals.exit();
+                    exitWith(signals.exit());
+                    return;
                 }
                 Failure failure = Failure.of(e);
                 throw failure.code() == ErrorCode.USAGE
@@ -96,10 +96,10 @@ abstract class JobVerb extends Verb implements Callable<Integer> {
      */
     private void checkSeparator() {
         List<String> words = globals().invocation().arguments();
-        int start = words.size() - command.size();
+        int start = words.size() - command.get().size();
         int separator = words.indexOf("--");
         if (separator < 0
-                ? !words.subList(start, words.size()).equals(command)
+                ? !words.subList(start, words.size()).equals(command.get())
                 : separator != start - 1) {
             throw Failure.usage("cannot tell where the command begins")
                     .withNext("write the lock's name and all options, then --, then the command");

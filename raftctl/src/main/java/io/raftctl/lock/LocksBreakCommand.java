@@ -2,9 +2,11 @@ package io.raftctl.lock;
 
 import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Deadline;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Flag;
 import io.raftctl.cli.SharedOptions;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Json;
 import io.raftd.client.api.Bytes;
@@ -17,11 +19,9 @@ import io.raftd.client.api.TxnOp;
 import io.raftd.client.api.TxnRequest;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
 /**
@@ -30,83 +30,74 @@ import java.util.function.Consumer;
  * that depend on the lock. Second, it creates the {@link LockNames#stoppingKey}, which makes the
  * next holder wait until the former holder has stopped its command.
  */
-final class LocksBreakCommand extends Verb implements Callable<Integer> {
+final class LocksBreakCommand extends Verb {
     /**
      * The default time to wait for the holder to stop. This time is longer than a lock's default
      * ttl.
      */
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    private String name = "";
-    private boolean force;
-    private boolean dryRun;
+    private final Value<String> name = syntax.option(
+                    "LOCK", String.class, LockNames::parse, "the name of the lock")
+            .required();
+    private final Flag force = syntax.flag("--force", """
+            give the lock to the next waiter at once; use this option if the holder is dead
+            """);
+    private final Flag dryRun =
+            SharedOptions.dryRun(syntax, "show what would happen, and change nothing");
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Take a lock from its holder",
-                "The holder stops its command and exits with code 123. The next waiter gets the"
-                        + " lock when the holder confirms that its command has stopped, or when"
-                        + " the holder's --ttl expires. If that takes longer than --timeout"
-                        + " (default 20s), the exit code is 11.");
-        syntax.parameter("LOCK")
-                .about("the name of the lock")
-                .takes(String.class, LockNames::parse, value -> name = value);
-        syntax.option("--force")
-                .about("give the lock to the next waiter at once; use this option if the holder"
-                        + " is dead")
-                .flag(on -> force = on);
-        SharedOptions.dryRun(syntax)
-                .about("show what would happen, and change nothing")
-                .flag(on -> dryRun = on);
-        globals().fence().describe(syntax);
-        syntax.examples("raftctl locks break deploy", "raftctl locks break deploy --force --yes");
+    LocksBreakCommand() {
+        super(Effect.CHANGES_KEYS, """
+                Take a lock from its holder
+                The holder stops its command and exits with code 123. The next waiter gets the lock
+                when the holder confirms that its command has stopped, or when the holder's --ttl
+                expires. If that takes longer than --timeout (default 20s), the exit code is 11.
+                $ raftctl locks break deploy
+                $ raftctl locks break deploy --force --yes
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         try (RaftdClient client = globals().clients().api()) {
-            List<KeyItem> queue = new ArrayList<>(client.lockQueue(name));
+            List<KeyItem> queue = new ArrayList<>(client.lockQueue(name.get()));
             // If an earlier "locks break" is not finished, act on the same holder again. The next
             // holder must not lose the lock as well.
-            client.get(LockNames.stoppingKey(name)).ifPresent(former -> queue.add(0, former));
+            client.get(LockNames.stoppingKey(name.get())).ifPresent(former -> queue.add(0, former));
             if (queue.isEmpty()) {
-                throw LocksCommand.notHeld(name);
+                throw LocksCommand.notHeld(name.get());
             }
             KeyItem key = queue.getFirst();
             LockOwner holder = LockOwner.of(key.value());
             // A holder without a pid is not a raftctl process. Such a client may keep renewing its
             // lease, so a wait for it might never end.
-            boolean waits = !force && holder.pid() != null && key.lease() != 0;
+            boolean waits = !force.isSet() && holder.pid() != null && key.lease() != 0;
             ChangePlan plan = ChangePlan.of(
-                    "Break lock '" + name + "'? "
+                    "Break lock '" + name.get() + "'? "
                             + (waits
                                     ? "Its command will be stopped."
                                     : "Two holders may then run at once."),
-                    "'" + name + "' is held by " + holder.nameAndTime(),
+                    "'" + name.get() + "' is held by " + holder.nameAndTime(),
                     queue.size() == 1
                             ? "it is free"
                             : "it goes to " + LockOwner.of(queue.get(1).value()).name());
             boolean takes = !waits || !key.key().equals(stoppingKey());
-            if (plan.confirmOrPrint(globals(), dryRun, members(holder, takes))) {
+            if (plan.confirmOrPrint(globals(), dryRun.isSet(), members(holder, takes))) {
                 if (takes) {
                     take(client, key, waits);
                 }
                 if (waits) {
                     awaitStop(client, holder);
                 }
-                globals()
-                        .output()
-                        .print(
-                                "Lock '" + name + "' is no longer held by " + holder.name(),
-                                members(holder, takes));
+                print(
+                        "Lock '" + name.get() + "' is no longer held by " + holder.name(),
+                        members(holder, takes));
             }
-            return 0;
         }
     }
 
     private Bytes stoppingKey() {
-        return Bytes.of(LockNames.stoppingKey(name));
+        return Bytes.of(LockNames.stoppingKey(name.get()));
     }
 
     private void take(RaftdClient client, KeyItem key, boolean waits) {
@@ -121,7 +112,7 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
                         : same.then(delete))) {
             throw new Failure(
                             ErrorCode.COMPARE_FAILED,
-                            "that holder has already released '" + name + "'")
+                            "that holder has already released '" + name.get() + "'")
                     .unchanged()
                     .withNext(Step.run("locks"));
         }
@@ -142,21 +133,21 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
         globals().say("Waiting until the holder has stopped its command, or its ttl has passed");
         if (!deadline.await(
                 LockedJob.RETRY_INTERVAL,
-                () -> client.get(LockNames.stoppingKey(name)).isEmpty())) {
+                () -> client.get(LockNames.stoppingKey(name.get())).isEmpty())) {
             throw new Failure(
                             ErrorCode.PARTLY_DONE,
-                            "lock '" + name + "' is broken, but " + holder.name()
+                            "lock '" + name.get() + "' is broken, but " + holder.name()
                                     + " may still run")
                     .withDetails(
                             List.of("the next command starts when that holder's ttl has passed"))
                     .withNext(Step.note("if that process is dead:")
-                            .command("locks", "break", "--force", name));
+                            .command("locks", "break", "--force", name.get()));
         }
     }
 
     private Consumer<Json> members(LockOwner holder, boolean takes) {
-        return json -> json.put("name", name)
-                .change(dryRun, takes)
+        return json -> json.put("name", name.get())
+                .change(dryRun.isSet(), takes)
                 .object("holder", () -> holder.write(json));
     }
 }

@@ -1,7 +1,8 @@
 package io.raftctl.lock;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import io.raftctl.output.Column;
@@ -16,27 +17,24 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl locks} shows who holds each lock and who waits for it. */
-public final class LocksCommand extends VerbGroup implements Callable<Integer> {
-    private @Nullable String name;
+public final class LocksCommand extends VerbGroup {
+    private final Option<String> name =
+            syntax.option("LOCK", String.class, LockNames::parse, "the name of one lock");
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Show who holds locks and who waits",
-                "If you name a lock, the command also lists the callers that wait for it,"
-                        + " in order. It exits with code 7 if nobody holds that lock. -o wide adds"
-                        + " the user and the lease, which is the timer that makes the lock"
-                        + " expire.");
-        syntax.optionalParameter("LOCK")
-                .about("the name of one lock")
-                .takes(String.class, LockNames::parse, value -> name = value);
-        syntax.examples(
-                "raftctl locks", "raftctl locks deploy -o json", "raftctl locks break deploy");
+    public LocksCommand() {
+        super(Effect.READS_CLUSTER, """
+                Show who holds locks and who waits
+                If you name a lock, the command also lists the callers that wait for it, in
+                order. It exits with code 7 if nobody holds that lock. -o wide adds the user and the
+                lease, which is the timer that makes the lock expire.
+                $ raftctl locks
+                $ raftctl locks deploy -o json
+                $ raftctl locks break deploy
+                """);
     }
 
     @Override
@@ -45,18 +43,15 @@ public final class LocksCommand extends VerbGroup implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         try (RaftdClient client = globals().clients().api()) {
-            String wanted = name;
+            String wanted = name.get();
             if (wanted == null) {
                 list(LockQueue.of(client.list(Keys.prefix(LockKeys.PREFIX)).items()));
             } else {
-                globals()
-                        .output()
-                        .print(new OneLock(
-                                LockQueue.find(client, wanted).orElseThrow(() -> notHeld(wanted))));
+                print(new OneLock(
+                        LockQueue.find(client, wanted).orElseThrow(() -> notHeld(wanted))));
             }
-            return 0;
         }
     }
 

@@ -1,8 +1,10 @@
 package io.raftctl.lock;
 
 import io.raftctl.cli.CommandExit;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Flag;
+import io.raftctl.cli.Value;
 import io.raftctl.process.ChildCommand;
 import io.raftd.client.api.Bytes;
 import io.raftd.client.api.HeldLock;
@@ -10,7 +12,6 @@ import io.raftd.client.api.KeyItem;
 import io.raftd.client.api.RaftdException;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
-
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -28,37 +29,26 @@ public final class OnceCommand extends JobVerb {
     private static final Duration MAX_CLOCK_DIFFERENCE = Duration.ofHours(1);
 
     private final Clock clock;
-    private Duration period = Duration.ZERO;
-    private boolean takeover;
+    private final Value<Duration> period = syntax.duration(
+                    "--per DURATION", "skip the job for this long after a success")
+            .required();
+    private final Flag takeover = syntax.flag("--takeover", """
+            if the job is running elsewhere, wait for it, and run CMD here if that run fails or is
+            killed
+            """);
 
     public OnceCommand(Clock clock) {
+        super(Effect.ADJUSTS_CLUSTER, """
+                Run a scheduled job on only one machine
+                Schedule this command on each machine. raftctl runs CMD under a lock. raftctl skips
+                CMD and exits with code 0 if CMD is running elsewhere, or if less time than --per
+                has passed since CMD last succeeded. With -q, a skipped run prints nothing.
+                Each machine measures the time since the last success with its own clock. Set --per
+                to half the time between runs, such as 12h for a daily job.
+                $ raftctl once -q backup --per 12h -- ./nightly-backup
+                $ raftctl once report --per 30m --takeover -- ./hourly-report
+                """);
         this.clock = clock;
-    }
-
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Run a scheduled job on only one machine",
-                "Schedule this command on each machine. raftctl runs CMD under a lock."
-                        + " raftctl skips CMD and exits with code 0 if CMD is running elsewhere, or"
-                        + " if less time than --per has passed since CMD last succeeded. With"
-                        + " -q, a skipped run prints nothing.",
-                "Each machine measures the time since the last success with its own clock."
-                        + " Set --per to half the time between runs, such as 12h for a daily"
-                        + " job.");
-        syntax.option("--per")
-                .label("DURATION")
-                .about("skip the job for this long after a success")
-                .required()
-                .takes(Duration.class, value -> period = value);
-        syntax.option("--takeover")
-                .about("if the job is running elsewhere, wait for it, and run CMD here if that"
-                        + " run fails or is killed")
-                .flag(on -> takeover = on);
-        describeJob(syntax);
-        syntax.examples(
-                "raftctl once -q backup --per 12h -- ./nightly-backup",
-                "raftctl once report --per 30m --takeover -- ./hourly-report");
     }
 
     @Override
@@ -66,8 +56,8 @@ public final class OnceCommand extends JobVerb {
         if (skipIfDone(job)) {
             return 0;
         }
-        HeldLock lock =
-                job.acquire(takeover ? LockedJob.FOR_EVER : Duration.ZERO).orElse(null);
+        HeldLock lock = job.acquire(takeover.isSet() ? LockedJob.FOR_EVER : Duration.ZERO)
+                .orElse(null);
         if (lock == null) {
             String holder = job.holder();
             if (!skipIfDone(job)) {
@@ -93,7 +83,7 @@ public final class OnceCommand extends JobVerb {
         LockOwner last =
                 LockOwner.of(job.client().get(key).map(KeyItem::value).orElse(Bytes.EMPTY));
         Long doneMs = last.sinceMs();
-        if (doneMs == null || clock.millis() - doneMs >= period.toMillis()) {
+        if (doneMs == null || clock.millis() - doneMs >= period.get().toMillis()) {
             return false;
         }
         if (doneMs - clock.millis() > MAX_CLOCK_DIFFERENCE.toMillis()) {

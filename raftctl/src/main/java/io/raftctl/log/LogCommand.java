@@ -1,24 +1,21 @@
 package io.raftctl.log;
 
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl log}: groups the subcommands that show, check, compare and repair Raft logs. */
 public final class LogCommand extends VerbGroup {
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Read, compare and repair the logs of nodes",
-                "Use --data-dir for the log of a stopped node.");
-        syntax.examples(
-                "raftctl log show --last 10",
-                "raftctl log stats --node n2",
-                "raftctl log verify --data-dir /var/lib/raftd",
-                "raftctl log compare",
-                "raftctl log rebuild --data-dir /var/lib/raftd");
+    public LogCommand() {
+        super("""
+                Read, compare and repair the logs of nodes
+                Use --data-dir for the log of a stopped node.
+                $ raftctl log show --last 10
+                $ raftctl log stats --node n2
+                $ raftctl log verify --data-dir /var/lib/raftd
+                $ raftctl log compare
+                $ raftctl log rebuild --data-dir /var/lib/raftd
+                """);
     }
 
     @Override

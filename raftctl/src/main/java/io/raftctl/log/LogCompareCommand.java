@@ -1,9 +1,10 @@
 package io.raftctl.log;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.SharedOptions;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
@@ -13,15 +14,13 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Step;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 
 /** {@code raftctl log compare}: shows where the logs of several nodes agree and differ. */
-final class LogCompareCommand extends Verb implements Callable<Integer> {
+final class LogCompareCommand extends Verb {
     /**
      * The maximum number of attempts to compare the logs. An attempt can fail if a log changes
      * while it is being read.
@@ -30,34 +29,30 @@ final class LogCompareCommand extends Verb implements Callable<Integer> {
 
     private static final Duration INTERVAL = Duration.ofMillis(100);
 
-    private List<String> names = List.of();
+    private final Value<List<String>> names = syntax.text("ID", """
+            ids or addresses of the nodes (default: all members that answer)
+            """).repeatable();
+    private final Value<List<Path>> directories = SharedOptions.dataDirectory(
+                    syntax, "data directory of a stopped node; can be repeated")
+            .repeatable();
 
-    private List<Path> directories = List.of();
-
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Show where the logs of nodes differ",
-                "Each row shows a range of entries from one term, and names the nodes that"
-                        + " have those entries.",
-                "Uncommitted entries may differ. That is harmless, because the leader"
-                        + " replaces conflicting entries with its own.",
-                "Exit code 9: two nodes have committed different entries.");
-        syntax.parameters("ID", 0)
-                .about("ids or addresses of the nodes (default: all members that answer)")
-                .takesAll(String.class, values -> names = values);
-        SharedOptions.dataDirectory(syntax)
-                .about("data directory of a stopped node; can be repeated")
-                .takesAll(Path.class, values -> directories = values);
-        syntax.examples(
-                "raftctl log compare",
-                "raftctl log compare n1 n3 -o json",
-                "raftctl log compare n1 --data-dir /var/lib/raftd");
+    LogCompareCommand() {
+        super(Effect.READS_CLUSTER, """
+                Show where the logs of nodes differ
+                Each row shows a range of entries from one term, and names the nodes that have those
+                entries.
+                Uncommitted entries may differ. That is harmless, because the leader replaces
+                conflicting entries with its own.
+                Exit code 9: two nodes have committed different entries.
+                $ raftctl log compare
+                $ raftctl log compare n1 n3 -o json
+                $ raftctl log compare n1 --data-dir /var/lib/raftd
+                """);
     }
 
     @Override
-    public Integer call() {
-        List<ComparedOfflineLog> stopped = directories.stream()
+    protected void run() {
+        List<ComparedOfflineLog> stopped = directories.get().stream()
                 .map(directory -> new ComparedOfflineLog(directory, globals().delayedProgress()))
                 .toList();
         stopped.forEach(log -> DefectReport.check(globals(), log.contents()));
@@ -65,7 +60,7 @@ final class LogCompareCommand extends Verb implements Callable<Integer> {
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             List<String> running = running(probe);
             CompareDocument document = compare(probe, running, stopped);
-            globals().output().print(document);
+            print(document);
             if (document.found().divergesAt() > 0) {
                 throw new Failure(
                                 ErrorCode.DIVERGED,
@@ -75,16 +70,15 @@ final class LogCompareCommand extends Verb implements Callable<Integer> {
                                 Step.of("stop all writes and keep every data directory"),
                                 Step.run("doctor"));
             }
-            return 0;
         }
     }
 
     private List<String> running(ClusterProbe probe) {
-        if (!names.isEmpty()) {
-            return names;
+        if (!names.get().isEmpty()) {
+            return names.get();
         }
         ClusterView view =
-                probe.view(directories.isEmpty() ? Inquiry.STATUS : Inquiry.STATUS.quick());
+                probe.view(directories.get().isEmpty() ? Inquiry.STATUS : Inquiry.STATUS.quick());
         List<String> running = new ArrayList<>();
         for (NodeView node : view.nodes()) {
             Status status = node.status();

@@ -4,11 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Deadline;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Flag;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.SuggestedCommands;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.LogMaintenance;
@@ -25,44 +27,36 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
  * {@code raftctl log rebuild}: sets a stopped node's damaged log aside. When the node starts again,
  * it fetches the log from the leader.
  */
-final class LogRebuildCommand extends Verb implements Callable<Integer> {
+final class LogRebuildCommand extends Verb {
     private static final Duration ELECTION_POLL = Duration.ofMillis(200);
 
-    private Path directory = Path.of("");
+    private final Value<Path> directory = SharedOptions.dataDirectory(syntax).required();
+    private final Flag dryRun = SharedOptions.dryRun(syntax);
     private @Nullable Rest answer;
 
-    private boolean dryRun;
-
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Drop a damaged log and fetch it again",
-                "Run this on a stopped node. It asks for confirmation.",
-                "The node keeps its identity, its vote and its intact snapshots.",
-                "The damaged files move to the folder damaged, where 'raftctl recover' can use"
-                        + " them until the node has caught up.",
-                "At its next start, the node fetches the log from the leader.",
-                "The node takes no part in elections until it has caught up.",
-                "Meanwhile the other voters must form a quorum, so rebuild one node at a time.",
-                "If the readable log lists too few voters, the nodes at the endpoints decide.",
-                "Exit code 6: nothing is damaged, the other voters are too few for a quorum, or"
-                        + " the nodes at the endpoints have no leader.",
-                "Exit code 9: the damage is not limited to the log; see 'raftctl member"
-                        + " replace'.");
-        SharedOptions.dataDirectory(syntax)
-                .required()
-                .takes(Path.class, value -> directory = value);
-        SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
-        syntax.examples(
-                "raftctl log rebuild --data-dir /var/lib/raftd --dry-run",
-                "raftctl log rebuild --data-dir /var/lib/raftd --yes");
+    LogRebuildCommand() {
+        super(Effect.CHANGES_LOCAL, """
+                Drop a damaged log and fetch it again
+                Run this on a stopped node. It asks for confirmation.
+                The node keeps its identity, its vote and its intact snapshots.
+                The damaged files move to the folder damaged, where 'raftctl recover' can use them
+                until the node has caught up.
+                At its next start, the node fetches the log from the leader.
+                The node takes no part in elections until it has caught up.
+                Meanwhile the other voters must form a quorum, so rebuild one node at a time.
+                If the readable log lists too few voters, the nodes at the endpoints decide.
+                Exit code 6: nothing is damaged, the other voters are too few for a quorum, or the
+                nodes at the endpoints have no leader.
+                Exit code 9: the damage is not limited to the log; see 'raftctl member replace'.
+                $ raftctl log rebuild --data-dir /var/lib/raftd --dry-run
+                $ raftctl log rebuild --data-dir /var/lib/raftd --yes
+                """);
     }
 
     /** The output of a rebuild or of its dry run. */
@@ -160,32 +154,36 @@ final class LogRebuildCommand extends Verb implements Callable<Integer> {
                 .withNext(
                         Step.of("start the other voters, and run this command again"),
                         Step.note("if too many are lost for good:")
-                                .command("recover", "survey", "--data-dir", directory.toString()));
+                                .command(
+                                        "recover",
+                                        "survey",
+                                        "--data-dir",
+                                        directory.get().toString()));
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         try (LogMaintenance log =
-                LogMaintenance.open(directory, globals().delayedProgress(), dryRun)) {
+                LogMaintenance.open(directory.get(), globals().delayedProgress(), dryRun.isSet())) {
             LogMaintenance.Rebuild plan =
                     log.planRebuild((cluster, node) -> ask(cluster, node) == Rest.HAS_LEADER);
             RebuildDocument document =
-                    new RebuildDocument(plan, dryRun, SuggestedCommands.of(globals()));
+                    new RebuildDocument(plan, dryRun.isSet(), SuggestedCommands.of(globals()));
             if (!plan.inProgress()) {
                 String node = requireNonNull(plan.node());
                 Rest rest = ask(requireNonNull(plan.cluster()), node);
                 if (rest == Rest.LACKS_LEADER) {
                     throw noLeader(node);
                 }
-                String question = "Drop the log of " + plan.node() + " in " + directory + "?";
+                String question = "Drop the log of " + plan.node() + " in " + directory.get() + "?";
                 new ChangePlan(question, document.consequences())
-                        .carryOut(globals(), dryRun, () -> log.drop(rest == Rest.HAS_LEADER));
+                        .carryOut(
+                                globals(), dryRun.isSet(), () -> log.drop(rest == Rest.HAS_LEADER));
             }
-            globals().output().print(document);
+            print(document);
             if (plan.inProgress() && !globals().format().isJson()) {
                 globals().say(plan.node() + " is being rebuilt already; start raftd to continue");
             }
-            return 0;
         }
     }
 }

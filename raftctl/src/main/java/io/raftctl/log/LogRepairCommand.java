@@ -1,8 +1,10 @@
 package io.raftctl.log;
 
 import io.raftctl.cli.ChangePlan;
+import io.raftctl.cli.Effect;
+import io.raftctl.cli.Flag;
 import io.raftctl.cli.SharedOptions;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.LogMaintenance;
 import io.raftctl.offline.LogMaintenance.TornTail;
@@ -11,50 +13,42 @@ import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl log repair}: removes an incomplete write from the end of a stopped node's log. */
-final class LogRepairCommand extends Verb implements Callable<Integer> {
-    private Path directory = Path.of("");
+final class LogRepairCommand extends Verb {
+    private final Value<Path> directory = SharedOptions.dataDirectory(syntax).required();
+    private final Flag dryRun = SharedOptions.dryRun(syntax);
 
-    private boolean dryRun;
-
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Remove an incomplete write after a crash",
-                "Run this on a stopped node. It asks for confirmation.",
-                "A crash can leave the last write incomplete (torn). The node never"
-                        + " acknowledged that write, so removing it loses no data.",
-                "raftd also cuts off a torn write by itself when it starts.",
-                "Exit code 9: the log is damaged, not just torn; see 'raftctl log rebuild'.");
-        SharedOptions.dataDirectory(syntax)
-                .required()
-                .takes(Path.class, value -> directory = value);
-        SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
-        syntax.examples(
-                "raftctl log repair --data-dir /var/lib/raftd --dry-run",
-                "raftctl log repair --data-dir /var/lib/raftd --yes");
+    LogRepairCommand() {
+        super(Effect.CHANGES_LOCAL, """
+                Remove an incomplete write after a crash
+                Run this on a stopped node. It asks for confirmation.
+                A crash can leave the last write incomplete (torn). The node never acknowledged that
+                write, so removing it loses no data.
+                raftd also cuts off a torn write by itself when it starts.
+                Exit code 9: the log is damaged, not just torn; see 'raftctl log rebuild'.
+                $ raftctl log repair --data-dir /var/lib/raftd --dry-run
+                $ raftctl log repair --data-dir /var/lib/raftd --yes
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         try (LogMaintenance log =
-                LogMaintenance.open(directory, globals().delayedProgress(), dryRun)) {
+                LogMaintenance.open(directory.get(), globals().delayedProgress(), dryRun.isSet())) {
             LogMaintenance.Repair plan = log.planRepair();
             TornTail torn = plan.torn();
             if (torn != null) {
                 new ChangePlan(
                                 "Cut off the torn write? It was never acknowledged.",
                                 consequences(torn))
-                        .carryOut(globals(), dryRun, log::cut);
+                        .carryOut(globals(), dryRun.isSet(), log::cut);
             }
-            globals().output().print(new RepairDocument(plan.node(), torn, dryRun));
+            print(new RepairDocument(plan.node(), torn, dryRun.isSet()));
             if (torn == null && !globals().format().isJson()) {
                 globals().say("The log has no torn write");
             }
-            return 0;
         }
     }
 

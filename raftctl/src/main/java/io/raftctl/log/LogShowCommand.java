@@ -1,10 +1,13 @@
 package io.raftctl.log;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Flag;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cli.SharedOptions;
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.TypedTime;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterLog;
 import io.raftctl.offline.LogDecoder;
@@ -31,117 +34,95 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedSet;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl log show}: lists the log entries of a running or stopped node. */
-final class LogShowCommand extends Verb implements Callable<Integer> {
+final class LogShowCommand extends Verb {
     private static final int BATCH = 500;
 
     /** How far back {@code --last} looks for rows, when runs of renewals are folded. */
     private static final long MAX_LOOK_BACK = 100_000;
 
     private static final Duration INTERVAL = Duration.ofMillis(200);
-    private final LogSourceOptions source = new LogSourceOptions();
+    private final LogSourceOptions source = new LogSourceOptions(syntax);
+    private final Option<Long> from = syntax.number("--from INDEX", "the first index to show");
+    private final Option<Long> to = syntax.number("--to INDEX", "the last index to show");
+    private final Option<Integer> last =
+            SharedOptions.last(syntax, "show only the newest N entries");
+    private final Option<String> sinceText = syntax.text("--since TIME", """
+            start at this time (UTC), such as 10:41, or 15m for 15 minutes ago
+            """);
+    private final Option<String> prefix = syntax.text("--prefix PREFIX", """
+            show only the entries that may change a key with this prefix; the end of a lease does
+            not count. --key PREFIX works too, unless PREFIX is a file
+            """).narrowing();
+    private final Value<List<String>> by =
+            syntax.text("--by NAME", """
+            show only the entries of this caller, or of this session (see -o json)
+            """).narrowing().repeatable();
+    private final Flag values =
+            syntax.flag("--values", "show every operation of an entry, with its value");
+    private final Flag follow =
+            SharedOptions.follow(syntax, "keep printing entries as they are committed");
 
-    private @Nullable Long from;
-    private @Nullable Long to;
-    private @Nullable Integer last;
-    private @Nullable String sinceText;
     private @Nullable TypedTime since;
-    private byte @Nullable [] prefix;
-    private List<String> by = List.of();
-    private boolean values;
-    private boolean follow;
     private boolean saidThatCallersLack;
 
     /** Supplies the entries before a running node's log, if the options ask for them. */
     private @Nullable ClusterLog older;
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "List the entries of a log",
-                "The oldest entry comes first. The column WHAT says what each entry changes, and"
-                        + " LEADER who led its term. On a terminal, long writes are cut to fit."
-                        + " Runs of lease renewals take one line. -o wide cuts and folds nothing,"
-                        + " and adds the type, size and time of each entry.",
-                "The column BY names the caller: its user, the name in its certificate, or the"
-                        + " address from which it connected.",
-                "For a stopped node, the column COMMITTED shows '-', which means unknown.",
-                "--from, --to, --since, --prefix and --by also search the entries that nodes keep"
-                        + " because of raftd's --keep-log. Unless you name a node, they come from"
-                        + " whichever node still has them.",
-                "--since goes by the leader's clock. If that clock was changed, the list starts at"
-                        + " the earliest entry that may be meant.");
-        source.describe(syntax);
-        syntax.option("--from")
-                .label("INDEX")
-                .about("the first index to show")
-                .takes(Long.class, value -> from = value);
-        syntax.option("--to")
-                .label("INDEX")
-                .about("the last index to show")
-                .takes(Long.class, value -> to = value);
-        SharedOptions.last(syntax)
-                .about("show only the newest N entries")
-                .takes(Integer.class, SharedOptions::count, value -> last = value);
-        syntax.option("--since")
-                .label("TIME")
-                .about("start at this time (UTC), such as 10:41, or 15m for 15 minutes ago")
-                .takes(String.class, value -> sinceText = value);
-        syntax.option("--prefix")
-                .label("PREFIX")
-                .about("show only the entries that may change a key with this prefix; the end of a"
-                        + " lease does not count. --key PREFIX works too, unless PREFIX is a file")
-                .takes(String.class, value -> prefix = value.getBytes(StandardCharsets.UTF_8));
-        syntax.option("--by")
-                .label("NAME")
-                .about("show only the entries of this caller, or of this session (see -o json)")
-                .takesAll(String.class, names -> by = names);
-        syntax.option("--values")
-                .about("show every operation of an entry, with its value")
-                .flag(on -> values = on);
-        SharedOptions.follow(syntax)
-                .about("keep printing entries as they are committed")
-                .flag(on -> follow = on);
-        syntax.examples(
-                "raftctl log show --last 10",
-                "raftctl log show --since 15m --prefix app/",
-                "raftctl log show --from 100 --to 200 -o jsonl",
-                "raftctl log show --node n2 --follow",
-                "raftctl log show --data-dir /var/lib/raftd");
+    LogShowCommand() {
+        super(Effect.READS_CLUSTER, """
+                List the entries of a log
+                The oldest entry comes first. The column WHAT says what each entry changes, and
+                LEADER who led its term. On a terminal, long writes are cut to fit. Runs of lease
+                renewals take one line. -o wide cuts and folds nothing, and adds the type, size and
+                time of each entry.
+                The column BY names the caller: its user, the name in its certificate, or the
+                address from which it connected.
+                For a stopped node, the column COMMITTED shows '-', which means unknown.
+                --from, --to, --since, --prefix and --by also search the entries that nodes keep
+                because of raftd's --keep-log. Unless you name a node, they come from whichever node
+                still has them.
+                --since goes by the leader's clock. If that clock was changed, the list starts at
+                the earliest entry that may be meant.
+                $ raftctl log show --last 10
+                $ raftctl log show --since 15m --prefix app/
+                $ raftctl log show --from 100 --to 200 -o jsonl
+                $ raftctl log show --node n2 --follow
+                $ raftctl log show --data-dir /var/lib/raftd
+                """);
     }
 
     @Override
-    public Integer call() {
-        String key = prefix == null ? globals().connection().tls().takeStoreKey() : null;
+    protected void run() {
+        String key = prefix.get() == null ? globals().connection().tls().takeStoreKey() : null;
         if (key != null) {
-            prefix = key.getBytes(StandardCharsets.UTF_8);
+            prefix.set(key);
         }
         completeRange();
         checkOptions();
         Path directory = source.directory();
         if (directory != null) {
-            return showStopped(directory);
+            showStopped(directory);
+            return;
         }
         try (RemoteLog log = source.open(globals())) {
             showRunning(log);
-            return 0;
         }
     }
 
     /** A bare number is an index. */
     private void completeRange() {
-        if (from != null || to != null || last != null) {
+        if (from.get() != null || to.get() != null || last.get() != null) {
             return;
         }
         Long number = source.takeNumber(globals());
         if (number != null) {
-            from = number;
-            to = follow ? null : number;
+            from.set(number);
+            to.set(follow.isSet() ? null : number);
         }
     }
 
@@ -179,31 +160,31 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
             throw Failure.usage("--from " + begin() + " is after --to " + end())
                     .withNext("--from " + end() + " --to " + begin());
         }
-        if (last != null && (from != null || to != null)) {
+        if (last.get() != null && (from.get() != null || to.get() != null)) {
             throw Failure.usage("--last cannot be used with --from or --to")
                     .withNext("omit --last");
         }
-        if (follow && (to != null || source.directory() != null)) {
+        if (follow.isSet() && (to.get() != null || source.directory() != null)) {
             throw Failure.usage("--follow cannot be used with --to or --data-dir")
                     .withNext("omit --follow");
         }
-        since = sinceText == null ? null : new TypedTime("--since", sinceText);
-        if (follow && globals().format() == OutputFormat.JSON) {
+        since = sinceText.get() == null ? null : new TypedTime("--since", sinceText.get());
+        if (follow.isSet() && globals().format() == OutputFormat.JSON) {
             throw Failure.usage("--follow cannot be used with -o json").withNext("-o jsonl");
         }
     }
 
     private long begin() {
-        return from == null ? 1 : from;
+        return from.get() == null ? 1 : from.get();
     }
 
     private long end() {
-        return to == null ? Long.MAX_VALUE : to;
+        return to.get() == null ? Long.MAX_VALUE : to.get();
     }
 
     /** Returns whether the options ask for entries that the node may have compacted away. */
     private boolean looksBack() {
-        return from != null || to != null || isSearch();
+        return from.get() != null || to.get() != null || isSearch();
     }
 
     private boolean isSearch() {
@@ -211,7 +192,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
     }
 
     private boolean isFiltered() {
-        return prefix != null || !by.isEmpty();
+        return prefix.get() != null || !by.get().isEmpty();
     }
 
     private void showRunning(RemoteLog log) {
@@ -225,22 +206,25 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                 furthest = older.furthest().node();
             }
         }
-        long end = follow ? stats.getCommitIndex() : Math.min(stats.getLastIndex(), end());
+        long end = follow.isSet() ? stats.getCommitIndex() : Math.min(stats.getLastIndex(), end());
         long first = Math.max(
-                oldest, last == null || isFiltered() ? begin() : stats.getLastIndex() - last + 1);
-        if (last != null && !isFiltered() && folds()) {
-            first = firstOfRows(last, log, oldest, end, stats);
+                oldest,
+                last.get() == null || isFiltered()
+                        ? begin()
+                        : stats.getLastIndex() - last.get() + 1);
+        if (last.get() != null && !isFiltered() && folds()) {
+            first = firstOfRows(last.get(), log, oldest, end, stats);
         }
         if (since != null) {
             LogTimes times = times(log, first, stats);
             first = firstSince(since, source.nowMs(log), times, first);
         }
-        Rows rows = new Rows(isFiltered() || folds() ? last : null);
+        Rows rows = new Rows(isFiltered() || folds() ? last.get() : null);
         Status status = log.status();
         if (!status.getLeader().isEmpty()) {
             rows.decoder.led(status.getTerm(), status.getLeader());
         }
-        if (follow) {
+        if (follow.isSet()) {
             Stream<MemberInfo> members = Stream.concat(
                     status.getVotersList().stream(), status.getLearnersList().stream());
             rows.listing.reserve("LEADER", NameColumn.of(members.map(MemberInfo::getNode)));
@@ -250,7 +234,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         rows.catchUp();
         explainMissingCallers(rows);
         LogFailover failover = new LogFailover(globals(), log);
-        while (follow) {
+        while (follow.isSet()) {
             globals().pause(INTERVAL);
             if (source.namesNode()) {
                 printNews(log, rows, status);
@@ -272,7 +256,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
             return;
         }
         saidThatCallersLack = true;
-        if (!by.isEmpty()) {
+        if (!by.get().isEmpty()) {
             globals().say("Some entries name no caller, so --by finds them only by their session");
         }
     }
@@ -282,7 +266,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
             return new LogTimes(
                     (index, maxBytes) -> records(log, index, maxBytes, stats),
                     first,
-                    follow ? stats.getCommitIndex() : stats.getLastIndex(),
+                    follow.isSet() ? stats.getCommitIndex() : stats.getLastIndex(),
                     Objects.requireNonNull(older).clockRuns(progress),
                     progress::show);
         }
@@ -335,7 +319,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
             });
             rows.next = Math.min(after, end + 1);
             rows.endPage();
-            if (rows.next <= end && !follow) {
+            if (rows.next <= end && !follow.isSet()) {
                 globals()
                         .delayedProgress()
                         .show(
@@ -366,8 +350,8 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    private int showStopped(Path directory) {
-        Rows rows = new Rows(last);
+    private void showStopped(Path directory) {
+        Rows rows = new Rows(last.get());
         Start start =
                 since == null ? new Start(begin(), Long.MAX_VALUE, 0) : start(directory, since);
         Consumer<LogEntry> show = entry -> {
@@ -390,7 +374,6 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
             sayWhereItBegins(contents.node(), Math.min(oldest, contents.firstIndex()));
         }
         DefectReport.check(globals(), contents);
-        return 0;
     }
 
     /**
@@ -434,9 +417,10 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
     /** Prints rows page by page, or holds back the newest ones until {@link #flush}. */
     private final class Rows {
         private final Listing<LogRow> listing =
-                globals().output().listing(LogRow.shape(isSearch(), values));
+                globals().output().listing(LogRow.shape(isSearch(), values.isSet()));
         private final Deque<LogRow> waiting = new ArrayDeque<>();
-        private final LogDecoder decoder = new LogDecoder(prefix);
+        private final LogDecoder decoder = new LogDecoder(
+                prefix.get() == null ? null : prefix.get().getBytes(StandardCharsets.UTF_8));
         private @Nullable Integer onlyNewest;
         private boolean lacksCaller;
         private boolean dropped;
@@ -450,7 +434,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
 
         Rows(@Nullable Integer onlyNewest) {
             this.onlyNewest = onlyNewest;
-            if (globals().format() == OutputFormat.TABLE && !values) {
+            if (globals().format() == OutputFormat.TABLE && !values.isSet()) {
                 int columns = globals().console().columns();
                 // Changes of members and leaders are rare, and their names are worth a second line.
                 listing.cutTo(row -> row.entry().write() == null ? Integer.MAX_VALUE : columns);
@@ -461,7 +445,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
             LogEntry.Write write = row.entry().write();
             lacksCaller |=
                     write != null && write.by() == null && !write.operations().isEmpty();
-            if (!row.entry().isByAnyOf(by)) {
+            if (!row.entry().isByAnyOf(by.get())) {
                 return;
             }
             if (run != null && run.continuesWith(row)) {

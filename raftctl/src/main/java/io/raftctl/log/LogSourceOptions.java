@@ -2,6 +2,7 @@ package io.raftctl.log;
 
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.NodeArgument;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cluster.ClusterLog;
@@ -17,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * stopped node.
  */
 final class LogSourceOptions {
-    private final NodeArgument node = new NodeArgument();
-    private @Nullable Path directory;
+    private final NodeArgument node;
+    private final Option<Path> directory;
     private @Nullable ClusterView view;
 
-    void describe(Syntax syntax) {
-        node.describe(syntax, "the leader");
-        SharedOptions.dataDirectory(syntax).takes(Path.class, value -> directory = value);
+    LogSourceOptions(Syntax syntax) {
+        node = new NodeArgument(syntax, "the leader");
+        directory = SharedOptions.dataDirectory(syntax);
     }
 
     /** Takes the argument if it is a number, and no member has it as its id. */
@@ -33,7 +34,7 @@ final class LogSourceOptions {
         if (typed == null || !typed.matches("\\d{1,18}")) {
             return null;
         }
-        if (directory == null) {
+        if (directory.get() == null) {
             try (ClusterProbe probe = new ClusterProbe(globals)) {
                 if (view(probe).member(typed) != null) {
                     return null;
@@ -47,10 +48,10 @@ final class LogSourceOptions {
     /** Returns the stopped node's directory, or null if a running node is selected. */
     @Nullable
     Path directory() {
-        if (directory != null) {
+        if (directory.get() != null) {
             node.checkAbsent("--data-dir");
         }
-        return directory;
+        return directory.get();
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.raftctl.log;
 
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.StoppedNode;
 import io.raftctl.offline.StoppedNode.Contents;
@@ -14,11 +14,10 @@ import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.text.Phrases;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl log stats}: shows the index range, size and segment files of a node's log. */
-final class LogStatsCommand extends Verb implements Callable<Integer> {
+final class LogStatsCommand extends Verb {
     /**
      * The output. The commit index and the applied index are null for a stopped node. So is the
      * disk, also until a node has measured it.
@@ -75,29 +74,27 @@ final class LogStatsCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    private final LogSourceOptions source = new LogSourceOptions();
+    private final LogSourceOptions source = new LogSourceOptions(syntax);
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about("Show the range and the files of a log");
-        source.describe(syntax);
-        syntax.examples(
-                "raftctl log stats",
-                "raftctl log stats --node n2 -o json",
-                "raftctl log stats --data-dir /var/lib/raftd");
+    LogStatsCommand() {
+        super(Effect.READS_CLUSTER, """
+                Show the range and the files of a log
+                $ raftctl log stats
+                $ raftctl log stats --node n2 -o json
+                $ raftctl log stats --data-dir /var/lib/raftd
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         Path directory = source.directory();
         if (directory == null) {
-            globals().output().print(running());
-            return 0;
+            print(running());
+            return;
         }
         Contents contents = StoppedNode.check(directory, globals().delayedProgress());
-        globals().output().print(stopped(contents));
+        print(stopped(contents));
         DefectReport.check(globals(), contents);
-        return 0;
     }
 
     private Extent running() {

@@ -4,7 +4,7 @@ import io.raftctl.backup.RemoteArchive;
 import io.raftctl.backup.RemoteSnapshots;
 import io.raftctl.backup.SnapshotTimeouts;
 import io.raftctl.backup.TransferDeadline;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.PastVerifier;
 import io.raftctl.offline.StoppedNode;
@@ -12,41 +12,38 @@ import io.raftctl.offline.StoppedNode.Contents;
 import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.LogVerified;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl log verify}: checks the log, the snapshots and the archive of one node. */
-final class LogVerifyCommand extends Verb implements Callable<Integer> {
-    private final LogSourceOptions source = new LogSourceOptions();
+final class LogVerifyCommand extends Verb {
+    private final LogSourceOptions source = new LogSourceOptions(syntax);
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Check every record of a log",
-                "Also checks the snapshots and the archive, as far as the node reaches back.",
-                "A crash can leave the last write incomplete (torn). That does not"
-                        + " count as damage. raftd removes a torn write at its next start.",
-                "Exit code 9: a record or a snapshot is damaged.");
-        source.describe(syntax);
-        syntax.examples(
-                "raftctl log verify --node n2",
-                "raftctl log verify --data-dir /var/lib/raftd -o json");
+    LogVerifyCommand() {
+        super(Effect.READS_CLUSTER, """
+                Check every record of a log
+                Also checks the snapshots and the archive, as far as the node reaches back.
+                A crash can leave the last write incomplete (torn). That does not count as
+                damage. raftd removes a torn write at its next start.
+                Exit code 9: a record or a snapshot is damaged.
+                $ raftctl log verify --node n2
+                $ raftctl log verify --data-dir /var/lib/raftd -o json
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         Path directory = source.directory();
         if (directory == null) {
-            return verifyRunning();
+            verifyRunning();
+            return;
         }
         Contents contents = StoppedNode.check(directory, globals().delayedProgress());
         DefectReport.check(globals(), contents);
         PastVerifier.verify(directory, contents, globals().delayedProgress());
         print(contents.node(), contents.firstIndex(), contents.lastIndex());
-        return 0;
     }
 
-    private int verifyRunning() {
+    private void verifyRunning() {
         try (RemoteLog log = source.open(globals())) {
             LogStatsResult stats = log.stats();
             long next = stats.getFirstIndex();
@@ -67,13 +64,12 @@ final class LogVerifyCommand extends Verb implements Callable<Integer> {
                                 last - stats.getFirstIndex(),
                                 "Verifying entry " + (next - 1) + " of " + last);
             }
-            TransferDeadline deadline = new SnapshotTimeouts().begin(globals());
+            TransferDeadline deadline = SnapshotTimeouts.usual(globals());
             PastVerifier.verify(
                     new RemoteArchive(new RemoteSnapshots(log.probe(), log.node(), deadline)),
                     stats.getFirstIndex(),
                     globals().delayedProgress());
             print(log.node(), stats.getFirstIndex(), next - 1);
-            return 0;
         }
     }
 

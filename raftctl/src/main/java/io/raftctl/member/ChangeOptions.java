@@ -1,46 +1,46 @@
 package io.raftctl.member;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Flag;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftd.text.Step;
-
 import org.jspecify.annotations.Nullable;
 
 /** The options shared by all commands that change the cluster's configuration. */
 public final class ChangeOptions {
-    private @Nullable Long ifConfig;
-    private boolean dryRun;
-    private boolean force;
+    private final Option<Long> ifConfig;
+    private final Flag dryRun;
+    private final Flag force;
 
     /** Declares the shared options. A command declares its own options first. */
-    public void describe(Syntax syntax) {
-        syntax.option("--if-config")
-                .label("N")
-                .about("act only if the cluster's configuration was last changed at log index"
-                        + " N. 'member list -o json' shows that index as configIndex")
-                .takes(Long.class, value -> ifConfig = value);
-        SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
-        syntax.option("--force")
-                .about("act even if that loses the quorum, or a new voter weakens it")
-                .flag(on -> force = on);
+    public ChangeOptions(Syntax syntax) {
+        ifConfig = syntax.number("--if-config N", """
+                act only if the cluster's configuration was last changed at log index N. 'member
+                list -o json' shows that index as configIndex
+                """);
+        dryRun = SharedOptions.dryRun(syntax);
+        force = syntax.flag("--force", """
+                act even if that loses the quorum, or a new voter weakens it
+                """);
     }
 
     @Nullable
     Long ifConfig() {
-        if (ifConfig != null && ifConfig < 0) {
-            throw Failure.usage("--if-config " + ifConfig + " is negative")
+        if (ifConfig.get() != null && ifConfig.get() < 0) {
+            throw Failure.usage("--if-config " + ifConfig.get() + " is negative")
                     .withNext(Step.of("use the configIndex from:")
                             .command("member", "list", "-o", "json"));
         }
-        return ifConfig;
+        return ifConfig.get();
     }
 
     boolean isDryRun() {
-        return dryRun;
+        return dryRun.isSet();
     }
 
     boolean isForced() {
-        return force;
+        return force.isSet();
     }
 }

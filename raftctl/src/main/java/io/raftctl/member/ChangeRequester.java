@@ -143,9 +143,8 @@ public final class ChangeRequester implements Closeable {
     /**
      * Sends the change, honoring {@code --dry-run}. Prints the result and returns the exit code.
      */
-    int execute(ChangeMembers.Builder change, ChangeDescription description) {
+    void execute(ChangeMembers.Builder change, ChangeDescription description) {
         print(description, attempt(change));
-        return 0;
     }
 
     /**
@@ -157,19 +156,20 @@ public final class ChangeRequester implements Closeable {
     }
 
     /** Shows the result of a dry run, asks the user to confirm, and then calls {@link #execute}. */
-    int confirmAndExecute(
+    void confirmAndExecute(
             ChangeMembers.Builder change, ChangeDescription description, String question) {
         if (options.isDryRun() || globals.confirmation().isGiven()) {
-            return execute(change, description);
+            execute(change, description);
+            return;
         }
         MembersChanged plan = plan(change);
         if (plan.getUnchanged()) {
             print(description, plan);
-            return 0;
+            return;
         }
         confirm(description, plan, question);
         ifConfig = plan.getConfigIndex();
-        return execute(change, description);
+        execute(change, description);
     }
 
     /** Shows the plan and asks the question, unless {@code --yes} was given. */

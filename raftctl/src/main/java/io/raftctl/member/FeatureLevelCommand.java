@@ -1,20 +1,18 @@
 package io.raftctl.member;
 
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl feature-level} groups the commands about the cluster's data formats. */
 public final class FeatureLevelCommand extends VerbGroup {
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Finish an upgrade, and turn on the newest features",
-                "The feature level is the version of the cluster's data formats."
-                        + " 'raftctl status -o wide' shows it.");
-        syntax.examples("raftctl feature-level raise");
+    public FeatureLevelCommand() {
+        super("""
+                Finish an upgrade, and turn on the newest features
+                The feature level is the version of the cluster's data formats. 'raftctl status -o
+                wide' shows it.
+                $ raftctl feature-level raise
+                """);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.raftctl.member;
 
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Verb;
 import io.raftctl.diagnosis.FeatureLevelStatus;
 import io.raftctl.view.ClusterView;
@@ -9,29 +9,27 @@ import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.protocol.wire.Status;
 import io.raftd.raft.model.Configuration;
 
-import java.util.concurrent.Callable;
-
 /** {@code raftctl feature-level raise} takes an upgraded cluster to the newest feature level. */
-final class FeatureLevelRaiseCommand extends Verb implements Callable<Integer> {
+final class FeatureLevelRaiseCommand extends Verb {
     private static final int NEWEST = Configuration.NEWEST_LEVEL;
 
     private static final String FINAL = "Releases that do not support it can never join again.";
 
-    private final ChangeOptions options = new ChangeOptions();
+    private final ChangeOptions options = new ChangeOptions(syntax);
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Raise the feature level, which cannot be undone",
-                "A release with new data formats uses them only after this command, so that you can"
-                        + " go back until then. Every member must support the level. " + FINAL,
-                "Run this when 'raftctl status' asks for it after an upgrade.");
-        options.describe(syntax);
-        syntax.examples("raftctl feature-level raise --dry-run", "raftctl feature-level raise");
+    FeatureLevelRaiseCommand() {
+        super(Effect.CHANGES_CLUSTER, """
+                Raise the feature level, which cannot be undone
+                A release with new data formats uses them only after this command, so that you can
+                go back until then. Every member must support the level. %s
+                Run this when 'raftctl status' asks for it after an upgrade.
+                $ raftctl feature-level raise --dry-run
+                $ raftctl feature-level raise
+                """.formatted(FINAL));
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             int level = target(changes.view());
             ChangeMembers.Builder change = ChangeMembers.newBuilder().setRaiseLevel(level);
@@ -42,7 +40,6 @@ final class FeatureLevelRaiseCommand extends Verb implements Callable<Integer> {
             }
             print(result, level, changes.isDryRun());
         }
-        return 0;
     }
 
     /** Returns the newest level, or the members' own if they all run an older release. */

@@ -1,8 +1,11 @@
 package io.raftctl.member;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Flag;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.SuggestedCommands;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.NodeView;
@@ -16,7 +19,6 @@ import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.text.Step;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,54 +28,42 @@ import org.jspecify.annotations.Nullable;
  * <p>The leader enforces the membership rules. If the arguments conflict with an existing member,
  * this command requests a dry run and reports why the leader rejects the change.
  */
-final class MemberAddCommand extends Verb implements Callable<Integer> {
-    private String idText = "";
-    private @Nullable String addressText;
-    private boolean learner;
-    private boolean noWait;
+final class MemberAddCommand extends Verb {
+    private final Value<String> idText =
+            syntax.text("ID", "id of the new node, or ID=HOST:PORT").required();
+    private final Option<String> addressText = syntax.text("ADDR", """
+            HOST:PORT at which the other nodes reach the new node; by default, the address that
+            'raftctl status' shows for it
+            """);
+    private final Flag learner = syntax.flag("--learner", """
+            wait until the node has caught up, but do not make it a voter
+            """);
+    private final Flag noWait =
+            syntax.flag("--no-wait", "add the node as a learner and return at once");
+    private final JoinTimeouts timeouts = new JoinTimeouts(syntax);
+    private final ChangeOptions options = new ChangeOptions(syntax);
 
-    private final JoinTimeouts timeouts = new JoinTimeouts();
-
-    private final ChangeOptions options = new ChangeOptions();
-
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Add a node as a voter",
-                "Start the node first, with raftd --id ID --join HOST:PORT. This command"
-                        + " checks that the node answers, adds it as a learner (a member"
-                        + " that does not vote), waits until it has caught up, and then"
-                        + " makes it a voter.",
-                "Prints 'unchanged' if the node is already a member with that address"
-                        + " and role. Exit code 11 means that the node is a learner, but the"
-                        + " change is not complete. Run the same command again to continue.");
-        syntax.parameter("ID")
-                .about("id of the new node, or ID=HOST:PORT")
-                .takes(String.class, value -> idText = value);
-        syntax.optionalParameter("ADDR")
-                .about("HOST:PORT at which the other nodes reach the new node; by default,"
-                        + " the address that 'raftctl status' shows for it")
-                .takes(String.class, value -> addressText = value);
-        syntax.option("--learner")
-                .about("wait until the node has caught up, but do not make it a voter")
-                .flag(on -> learner = on);
-        syntax.option("--no-wait")
-                .about("add the node as a learner and return at once")
-                .flag(on -> noWait = on);
-        timeouts.describe(syntax);
-        options.describe(syntax);
-        syntax.examples(
-                "raftctl member add n4                              n4 waits to join",
-                "raftctl member add n4 10.0.0.4:7001",
-                "raftctl member add n4=10.0.0.4:7001                the same",
-                "raftctl member add n4 10.0.0.4:7001 --learner      n4 will not vote",
-                "raftctl member add n4 10.0.0.4:7001 --no-wait      leave n4 a learner",
-                "raftctl wait caught-up=n4 && raftctl member promote n4");
+    MemberAddCommand() {
+        super(Effect.ADJUSTS_CLUSTER, """
+                Add a node as a voter
+                Start the node first, with raftd --id ID --join HOST:PORT. This command checks that
+                the node answers, adds it as a learner (a member that does not vote), waits until it
+                has caught up, and then makes it a voter.
+                Prints 'unchanged' if the node is already a member with that address and role. Exit
+                code 11 means that the node is a learner, but the change is not complete. Run the
+                same command again to continue.
+                $ raftctl member add n4                              n4 waits to join
+                $ raftctl member add n4 10.0.0.4:7001
+                $ raftctl member add n4=10.0.0.4:7001                the same
+                $ raftctl member add n4 10.0.0.4:7001 --learner      n4 will not vote
+                $ raftctl member add n4 10.0.0.4:7001 --no-wait      leave n4 a learner
+                $ raftctl wait caught-up=n4 && raftctl member promote n4
+                """);
     }
 
     @Override
-    public Integer call() {
-        NodeAtAddress typed = NodeAtAddress.parse(idText, addressText);
+    protected void run() {
+        NodeAtAddress typed = NodeAtAddress.parse(idText.get(), addressText.get());
         String id = NodeId.parse(typed.name());
         Endpoint given = typed.address();
         try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
@@ -90,7 +80,6 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
                     : resume(changes, sameId.getFirst(), address);
             String role = staysLearner() ? "learner" : "voter";
             changes.print(new ChangeDescription(id + " is a " + role + " now"), result);
-            return 0;
         }
     }
 
@@ -110,7 +99,7 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
     }
 
     private boolean staysLearner() {
-        return learner || noWait;
+        return learner.isSet() || noWait.isSet();
     }
 
     private MembersChanged addNew(ChangeRequester changes, String id, Endpoint address) {
@@ -149,7 +138,7 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
         MembersChanged kept = staysLearner()
                 ? changes.attempt(ChangeRequester.addLearner(name, address))
                 : changes.unchanged();
-        if (noWait) {
+        if (noWait.isSet()) {
             return kept;
         }
         ProbedNode node = tryConnect(changes.view(), member.name(), address);
@@ -182,7 +171,7 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
         if (!staysLearner()) {
             return join.complete(promotion(name));
         }
-        if (!noWait) {
+        if (!noWait.isSet()) {
             join.await();
         }
         return admitted;

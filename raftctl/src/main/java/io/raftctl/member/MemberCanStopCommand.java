@@ -1,7 +1,8 @@
 package io.raftctl.member;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
@@ -18,53 +19,47 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Advice;
 import io.raftd.text.ManualAction;
 import io.raftd.text.Step;
-
 import java.util.List;
-import java.util.concurrent.Callable;
 
 /**
  * {@code raftctl member can-stop} reports whether the cluster would keep its quorum if a given node
  * stopped.
  */
-final class MemberCanStopCommand extends Verb implements Callable<Integer> {
-    private String name = "";
+final class MemberCanStopCommand extends Verb {
+    private final Value<String> name = syntax.option(
+                    "ID", String.class, MemberArguments::normalize, "id or address of the node")
+            .required();
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Check whether a node can be stopped",
-                "The exit code is 0 if the cluster keeps its quorum without the node, and 6"
-                        + " if it does not. A voter counts towards that quorum only if it"
-                        + " is up, keeps up with the leader, and has a disk that works. Without the"
-                        + " leader, the others must also reach each other.");
-        syntax.parameter("ID")
-                .about("id or address of the node")
-                .takes(String.class, value -> name = MemberArguments.normalize(value));
-        syntax.examples(
-                "raftctl member can-stop n2", "raftctl member can-stop n2 && ssh db2 sudo reboot");
+    MemberCanStopCommand() {
+        super(Effect.READS_CLUSTER, """
+                Check whether a node can be stopped
+                The exit code is 0 if the cluster keeps its quorum without the node, and 6 if it
+                does not. A voter counts towards that quorum only if it is up, keeps up with the
+                leader, and has a disk that works. Without the leader, the others must also reach
+                each other.
+                $ raftctl member can-stop n2
+                $ raftctl member can-stop n2 && ssh db2 sudo reboot
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         try (ClusterProbe probe = new ClusterProbe(globals())) {
             ClusterView view = probe.view(Inquiry.STATUS);
-            NodeView node = MemberArguments.required(view, name);
+            NodeView node = MemberArguments.required(view, name.get());
             StopCheck check = new StopCheck(view, node);
             String obstacle = check.obstacle();
             if (obstacle != null) {
                 throw refusal(view, node, obstacle);
             }
             Quorum left = check.left();
-            globals()
-                    .output()
-                    .print(
-                            "yes: " + check.count(left.reachable() == 1 ? "stays" : "stay"),
-                            json -> json.put("id", node.id())
-                                    .put("canStop", true)
-                                    .put("voters", left.voters())
-                                    .put("needed", left.needed())
-                                    .put("left", left.reachable()));
-            return 0;
+            print(
+                    "yes: " + check.count(left.reachable() == 1 ? "stays" : "stay"),
+                    json -> json.put("id", node.id())
+                            .put("canStop", true)
+                            .put("voters", left.voters())
+                            .put("needed", left.needed())
+                            .put("left", left.reachable()));
         }
     }
 

@@ -1,25 +1,23 @@
 package io.raftctl.member;
 
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import io.raftctl.inspect.MemberMessagesCommand;
 import io.raftctl.inspect.MemberSettingsCommand;
 import io.raftctl.inspect.MemberShowCommand;
-
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl member} groups the commands that show and change the cluster's members. */
 public final class MemberCommand extends VerbGroup {
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about("Look at, add, remove and replace nodes");
-        syntax.examples(
-                "raftctl member list",
-                "raftctl member show n2",
-                "raftctl member add n4 10.0.0.4:7001",
-                "raftctl member replace n3 n3",
-                "raftctl member can-stop n2 && systemctl restart raftd");
+    public MemberCommand() {
+        super("""
+                Look at, add, remove and replace nodes
+                $ raftctl member list
+                $ raftctl member show n2
+                $ raftctl member add n4 10.0.0.4:7001
+                $ raftctl member replace n3 n3
+                $ raftctl member can-stop n2 && systemctl restart raftd
+                """);
     }
 
     @Override

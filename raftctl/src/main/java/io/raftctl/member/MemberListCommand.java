@@ -1,6 +1,6 @@
 package io.raftctl.member;
 
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
@@ -16,11 +16,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl member list} prints each member with its role and replication progress. */
-final class MemberListCommand extends Verb implements Callable<Integer> {
+final class MemberListCommand extends Verb {
     private static final List<Column<NodeView>> COLUMNS = List.of(
             Column.of("ID", NodeView::id),
             Column.of("ADDRESS", NodeView::address),
@@ -35,22 +34,23 @@ final class MemberListCommand extends Verb implements Callable<Integer> {
                     node -> node.progress() == null ? null : node.progress().lag()),
             Column.wide("DISK", NodeView::diskId));
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "List the members",
-                "MATCH is the last index that a member has confirmed to the leader. LAG is"
-                        + " the number of entries that the member lacks. -o wide adds the"
-                        + " disk id, which identifies the member's data directory.",
-                "PRIORITY appears if the members differ in raftd's --leader-priority.");
-        syntax.examples("raftctl member list", "raftctl member list -o json");
+    MemberListCommand() {
+        super(Effect.READS_CLUSTER, """
+                List the members
+                MATCH is the last index that a member has confirmed to the leader. LAG is the number
+                of entries that the member lacks. -o wide adds the disk id, which identifies the
+                member's data directory.
+                PRIORITY appears if the members differ in raftd's --leader-priority.
+                $ raftctl member list
+                $ raftctl member list -o json
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         try (ClusterProbe probe = new ClusterProbe(globals())) {
             ClusterView view = ChangeRequester.requireFormed(probe.view(Inquiry.STATUS));
-            globals().output().print(new Document() {
+            print(new Document() {
                 @Override
                 public void text(TextPage page) {
                     page.table(
@@ -67,7 +67,6 @@ final class MemberListCommand extends Verb implements Callable<Integer> {
                             .array("members", view.members(), MemberListCommand::member);
                 }
             });
-            return 0;
         }
     }
 

@@ -1,7 +1,9 @@
 package io.raftctl.member;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Option;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.NodeId;
@@ -11,51 +13,39 @@ import io.raftd.text.TypedText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl member reconfigure} brings the cluster to the listed voters and learners. */
-final class MemberReconfigureCommand extends Verb implements Callable<Integer> {
-    private String voterList = "";
-    private @Nullable String learnerList;
+final class MemberReconfigureCommand extends Verb {
+    private final Value<String> voterList =
+            syntax.text("ID=ADDR,...", "all voters with their addresses").required();
+    private final Option<String> learnerList = syntax.text("--learners ID=ADDR,...", """
+            all learners with their addresses; by default, there are none
+            """);
+    private final JoinTimeouts timeouts = new JoinTimeouts(syntax);
+    private final ChangeOptions options = new ChangeOptions(syntax);
 
-    private final JoinTimeouts timeouts = new JoinTimeouts();
-
-    private final ChangeOptions options = new ChangeOptions();
-
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Bring the cluster to a list of members",
-                "Adds, promotes, demotes and moves members as needed, and replaces those that"
-                        + " run on an empty disk. Every voter or learner that you do not list is"
-                        + " removed for good. The command shows these steps and asks for"
-                        + " confirmation. A dry run works before the new nodes run.",
-                "Prints 'unchanged' if the members are already as listed. Exit code 11"
-                        + " means that the change is not complete."
-                        + " Run the same command again to continue.");
-        syntax.parameter("ID=ADDR,...")
-                .about("all voters with their addresses")
-                .takes(String.class, value -> voterList = value);
-        syntax.option("--learners")
-                .label("ID=ADDR,...")
-                .about("all learners with their addresses; by default, there are none")
-                .takes(String.class, value -> learnerList = value);
-        timeouts.describe(syntax);
-        options.describe(syntax);
-        syntax.examples(
-                "raftctl member reconfigure n1=10.0.0.1:7001,n2=10.0.0.2:7001,n4=10.0.0.4:7001",
-                "raftctl member reconfigure n1=10.0.0.1:7001 --learners n2=10.0.0.2:7001",
-                "raftctl member reconfigure n1=10.0.0.1:7001 --dry-run");
+    MemberReconfigureCommand() {
+        super(Effect.CHANGES_CLUSTER, """
+                Bring the cluster to a list of members
+                Adds, promotes, demotes and moves members as needed, and replaces those that run on
+                an empty disk. Every voter or learner that you do not list is removed for good. The
+                command shows these steps and asks for confirmation. A dry run works before the new
+                nodes run.
+                Prints 'unchanged' if the members are already as listed. Exit code 11 means that the
+                change is not complete. Run the same command again to continue.
+                $ raftctl member reconfigure n1=10.0.0.1:7001,n2=10.0.0.2:7001,n4=10.0.0.4:7001
+                $ raftctl member reconfigure n1=10.0.0.1:7001 --learners n2=10.0.0.2:7001
+                $ raftctl member reconfigure n1=10.0.0.1:7001 --dry-run
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         Map<String, Endpoint> wanted = new LinkedHashMap<>();
-        parse(voterList, wanted);
+        parse(voterList.get(), wanted);
         List<String> voters = List.copyOf(wanted.keySet());
-        if (learnerList != null) {
-            parse(learnerList, wanted);
+        if (learnerList.get() != null) {
+            parse(learnerList.get(), wanted);
         }
         String done = wanted.size() == 1 ? " is the only member now" : " are the only members now";
         ChangeDescription description =
@@ -66,17 +56,17 @@ final class MemberReconfigureCommand extends Verb implements Callable<Integer> {
             change.findLeavingVoters();
             String question = question(voters, change.steps());
             if (change.isOneChange()) {
-                return changes.confirmAndExecute(change.votersOnly(), description, question);
+                changes.confirmAndExecute(change.votersOnly(), description, question);
+                return;
             }
             MembersChanged plan = change.plan();
             if (options.isDryRun() || plan.getUnchanged()) {
                 changes.print(description, plan);
-                return 0;
+                return;
             }
             changes.confirm(description, plan, question);
             try (JoinProcedure join = timeouts.startJoin(globals(), changes)) {
                 changes.print(description, change.run(join));
-                return 0;
             }
         }
     }

@@ -2,8 +2,10 @@ package io.raftctl.member;
 
 import static io.raftctl.member.ChangeRequester.removal;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Option;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.diagnosis.MemberLookup;
 import io.raftctl.view.ClusterView;
@@ -19,7 +21,6 @@ import io.raftd.text.ManualAction;
 import io.raftd.text.Step;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,14 +28,22 @@ import org.jspecify.annotations.Nullable;
  * successor first joins as a learner and catches up. The successor may have the same id as the
  * voter, which lets a node rejoin after losing its disk.
  */
-final class MemberReplaceCommand extends Verb implements Callable<Integer> {
-    private String oldName = "";
-    private String newText = "";
-    private @Nullable String addressText;
-
-    private final JoinTimeouts timeouts = new JoinTimeouts();
-
-    private final ChangeOptions options = new ChangeOptions();
+final class MemberReplaceCommand extends Verb {
+    private final Value<String> oldName = syntax.option(
+                    "OLD",
+                    String.class,
+                    MemberArguments::normalize,
+                    "id or address of the voter that leaves")
+            .required();
+    private final Value<String> newText = syntax.text("NEW", """
+            id of the node that takes its place, or NEW=HOST:PORT
+            """).required();
+    private final Option<String> addressText = syntax.text("ADDR", """
+            HOST:PORT of the new node; you can omit it if the new node is already a member, waits to
+            join, or has the same id and address as OLD
+            """);
+    private final JoinTimeouts timeouts = new JoinTimeouts(syntax);
+    private final ChangeOptions options = new ChangeOptions(syntax);
 
     /**
      * The node that takes the old voter's place.
@@ -46,48 +55,35 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
     private record Successor(
             Name name, boolean isLearner, @Nullable ProbedNode joining) {}
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Put a new node in a voter's place",
-                "The new node joins as a learner and catches up. It then replaces the old"
-                        + " voter in one step. The old voter can never join again with its"
-                        + " old data directory.",
-                "If a node has lost its disk, start the node with an empty data directory"
-                        + " and --join. Then give the node's id as both OLD and NEW."
-                        + " If an earlier successor has lost its disk too, it is removed.",
-                "Asks for confirmation. Prints 'unchanged' if the voter was already"
-                        + " replaced. Exit code 11 means that the new node is a learner, but the"
-                        + " change is not complete. Run the same command again to continue.");
-        syntax.parameter("OLD")
-                .about("id or address of the voter that leaves")
-                .takes(String.class, value -> oldName = MemberArguments.normalize(value));
-        syntax.parameter("NEW")
-                .about("id of the node that takes its place, or NEW=HOST:PORT")
-                .takes(String.class, value -> newText = value);
-        syntax.optionalParameter("ADDR")
-                .about("HOST:PORT of the new node; you can omit it if the new node is already"
-                        + " a member, waits to join, or has the same id and address as OLD")
-                .takes(String.class, value -> addressText = value);
-        timeouts.describe(syntax);
-        options.describe(syntax);
-        syntax.examples(
-                "raftctl member replace n3 n3                      n3 lost its disk",
-                "raftctl member replace n3 n5 10.0.0.5:7001        n5 instead of n3",
-                "raftctl member replace n3 n4 --yes                n4 is a learner already");
+    MemberReplaceCommand() {
+        super(Effect.CHANGES_CLUSTER, """
+                Put a new node in a voter's place
+                The new node joins as a learner and catches up. It then replaces the old voter in
+                one step. The old voter can never join again with its old data directory.
+                If a node has lost its disk, start the node with an empty data directory and
+                --join. Then give the node's id as both OLD and NEW. If an earlier successor has
+                lost its disk too, it is removed.
+                Asks for confirmation. Prints 'unchanged' if the voter was already replaced. Exit
+                code 11 means that the new node is a learner, but the change is not complete. Run
+                the same command again to continue.
+                $ raftctl member replace n3 n3                      n3 lost its disk
+                $ raftctl member replace n3 n5 10.0.0.5:7001        n5 instead of n3
+                $ raftctl member replace n3 n4 --yes                n4 is a learner already
+                """);
     }
 
     @Override
-    public Integer call() {
-        NodeAtAddress typed = NodeAtAddress.parse(newText, addressText);
+    protected void run() {
+        NodeAtAddress typed = NodeAtAddress.parse(newText.get(), addressText.get());
         Endpoint address = typed.address();
         try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             ClusterView view = changes.view();
-            NodeView old = voter(view, oldName);
+            NodeView old = voter(view, oldName.get());
             String id = successorId(view, MemberArguments.normalize(typed.name()));
             if (old == null) {
                 changes.checkDisk(view.member(id));
-                return withoutOld(changes, id);
+                withoutOld(changes, id);
+                return;
             }
             if (old.isLearner()) {
                 // Fail early. The leader would reject the swap only after adding the successor.
@@ -123,9 +119,9 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
                 if (!globals().format().isJson()) {
                     globals().say(id + " already votes with its current disk");
                 }
-                return 0;
+                return;
             }
-            return replace(changes, old, successor);
+            replace(changes, old, successor);
         }
     }
 
@@ -145,14 +141,14 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
      * Handles the case that the node to replace is not a member. The request still goes to the
      * leader, which knows whether the node was already replaced.
      */
-    private int withoutOld(ChangeRequester changes, String id) {
+    private void withoutOld(ChangeRequester changes, String id) {
         ChangeMembers.Replace.Builder request = ChangeMembers.Replace.newBuilder()
-                .setOld(MemberArguments.of(changes.view(), oldName))
+                .setOld(MemberArguments.of(changes.view(), oldName.get()))
                 .setNew(Name.newBuilder().setNode(id));
-        return changes.confirmAndExecute(
+        changes.confirmAndExecute(
                 ChangeMembers.newBuilder().setReplace(request),
-                description(oldName, id),
-                question(oldName, id));
+                description(oldName.get(), id),
+                question(oldName.get(), id));
     }
 
     private static ChangeDescription description(String old, String successor) {
@@ -203,7 +199,7 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
         try {
             return changes.newNode(id, address);
         } catch (Failure e) {
-            if (addressText != null || e.code() == ErrorCode.MISMATCH) {
+            if (addressText.get() != null || e.code() == ErrorCode.MISMATCH) {
                 throw e;
             }
             throw e.withNext(
@@ -216,7 +212,7 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    private int replace(ChangeRequester changes, NodeView old, Successor successor) {
+    private void replace(ChangeRequester changes, NodeView old, Successor successor) {
         Name next = successor.name();
         boolean sameId = next.getNode().equals(old.id());
         ChangeDescription description = description(old.name(), next.getNode());
@@ -243,7 +239,7 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
                         .build();
             }
             changes.print(description, plan);
-            return 0;
+            return;
         }
         changes.confirm(
                 description,
@@ -257,7 +253,6 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
                 join.track(next);
             }
             changes.print(description, join.complete(exchange));
-            return 0;
         }
     }
 

@@ -2,6 +2,7 @@ package io.raftctl.playground;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.Syntax;
 import io.raftd.client.Login;
 import java.nio.file.Path;
@@ -22,24 +23,18 @@ public final class DirectoryOption {
 
     private final Supplier<Globals> globals;
 
-    private @Nullable Path path;
+    private final Option<Path> path;
 
-    public DirectoryOption(Supplier<Globals> globals) {
+    public DirectoryOption(Syntax syntax, Supplier<Globals> globals) {
         this.globals = globals;
-    }
-
-    /** Declares the option. */
-    public void describe(Syntax syntax) {
-        syntax.option("--dir")
-                .label("DIR")
-                .about("directory of the playground (default $XDG_STATE_HOME/raftctl/playground)")
-                .inherited()
-                .takes(Path.class, value -> path = value);
+        path = syntax.path("--dir DIR", """
+                directory of the playground (default $XDG_STATE_HOME/raftctl/playground)
+                """).inherited();
     }
 
     Path path() {
-        if (path != null) {
-            return path.toAbsolutePath().normalize();
+        if (path.get() != null) {
+            return path.get().toAbsolutePath().normalize();
         }
         Path state = globals.get().console().stateDirectory();
         if (state == null) {
@@ -67,7 +62,9 @@ public final class DirectoryOption {
      * user gave that option.
      */
     String command(String words) {
-        return path == null ? "raftctl playground " + words : Playground.command(path(), words);
+        return path.get() == null
+                ? "raftctl playground " + words
+                : Playground.command(path(), words);
     }
 
     /** Prints {@code result} if something changed. Otherwise prints "unchanged" and the reason. */

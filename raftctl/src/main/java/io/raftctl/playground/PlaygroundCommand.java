@@ -1,13 +1,11 @@
 package io.raftctl.playground;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.ParserSettings;
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import io.raftctl.playground.PlaygroundNodeCommand.NodeAction;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -15,33 +13,28 @@ import picocli.CommandLine.Model.CommandSpec;
  * {@code raftctl playground} groups the commands that run a cluster on this machine. Without a
  * subcommand, it acts as {@code playground up}.
  */
-public final class PlaygroundCommand extends VerbGroup
-        implements Callable<Integer>, ParserSettings {
-    private final DirectoryOption directory = new DirectoryOption(this::globals);
+public final class PlaygroundCommand extends VerbGroup {
+    private final DirectoryOption directory = new DirectoryOption(syntax, this::globals);
+    private final UpOptions options = new UpOptions(syntax);
 
-    private final UpOptions options = new UpOptions();
-
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Run a test cluster on this machine",
-                "Each node is a raftd process on 127.0.0.1. Without a verb, this command runs"
-                        + " playground up.");
-        directory.describe(syntax);
-        options.describe(syntax);
-        syntax.examples(
-                "raftctl playground",
-                "raftctl playground --detach",
-                "raftctl playground kill n1",
-                "raftctl playground start n1",
-                "raftctl playground partition n1,n2 n3",
-                "raftctl playground heal",
-                "raftctl playground destroy --yes");
+    public PlaygroundCommand() {
+        super(Effect.ADJUSTS_LOCAL, """
+                Run a test cluster on this machine
+                Each node is a raftd process on 127.0.0.1. Without a verb, this command runs
+                playground up.
+                $ raftctl playground
+                $ raftctl playground --detach
+                $ raftctl playground kill n1
+                $ raftctl playground start n1
+                $ raftctl playground partition n1,n2 n3
+                $ raftctl playground heal
+                $ raftctl playground destroy --yes
+                """);
     }
 
     @Override
     protected @Nullable Verb find(NameMatcher name) {
-        if (name.is("up")) return new PlaygroundUpCommand(directory, options);
+        if (name.is("up")) return new PlaygroundUpCommand(directory);
         if (name.is("down")) return new PlaygroundDownCommand(directory);
         if (name.is("status")) return new PlaygroundStatusCommand(directory);
         if (name.is("env")) return new PlaygroundEnvCommand(directory);
@@ -78,12 +71,12 @@ public final class PlaygroundCommand extends VerbGroup
     }
 
     @Override
-    public Integer call() {
-        return options.up(globals(), directory);
+    protected void run() {
+        options.up(globals(), directory);
     }
 
     @Override
-    public void adapt(CommandSpec spec) {
+    protected void adapt(CommandSpec spec) {
         options.adapt(spec);
     }
 }

@@ -1,29 +1,24 @@
 package io.raftctl.playground;
 
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Verb;
 
-import java.util.concurrent.Callable;
-
 /** {@code raftctl playground destroy} stops a local cluster and deletes its data. */
-final class PlaygroundDestroyCommand extends Verb implements Callable<Integer> {
+final class PlaygroundDestroyCommand extends Verb {
     private final DirectoryOption directory;
 
     PlaygroundDestroyCommand(DirectoryOption directory) {
+        super(Effect.CHANGES_LOCAL, """
+                Stop the nodes and delete their data
+                Asks for confirmation. Deletes only the playground's own files, and then its
+                directory.
+                $ raftctl playground destroy --yes
+                """);
         this.directory = directory;
     }
 
     @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Stop the nodes and delete their data",
-                "Asks for confirmation. Deletes only the playground's own files, and then its"
-                        + " directory.");
-        syntax.examples("raftctl playground destroy --yes");
-    }
-
-    @Override
-    public Integer call() {
+    protected void run() {
         boolean exists = Playground.exists(directory.path());
         if (exists) {
             globals()
@@ -36,6 +31,5 @@ final class PlaygroundDestroyCommand extends Verb implements Callable<Integer> {
                 exists,
                 "Deleted the playground in " + directory.path(),
                 "No playground in " + directory.path());
-        return 0;
     }
 }

@@ -1,34 +1,48 @@
 package io.raftctl.playground;
 
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftd.text.Phrases;
 import io.raftd.text.TypedText;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 
 /**
  * Implements {@code raftctl playground kill}, {@code start}, {@code pause} and {@code resume}. Each
  * acts on the processes of some nodes in a local cluster.
  */
-final class PlaygroundNodeCommand extends Verb implements Callable<Integer> {
+final class PlaygroundNodeCommand extends Verb {
     enum NodeAction {
-        KILL("stopped", "Kill a node (SIGKILL)", "Simulates a crash. The node keeps its data."),
-        START("running", "Start a node again", "Returns when the node is ready."),
+        KILL(
+                Effect.CHANGES_LOCAL,
+                "stopped",
+                "Kill a node (SIGKILL)",
+                "Simulates a crash. The node keeps its data."),
+        START(
+                Effect.ADJUSTS_LOCAL,
+                "running",
+                "Start a node again",
+                "Returns when the node is ready."),
         PAUSE(
+                Effect.CHANGES_LOCAL,
                 "paused",
                 "Freeze a node (SIGSTOP)",
                 "The node keeps its connections open but does not answer."),
-        RESUME("running", "Continue a frozen node (SIGCONT)", "Undoes playground pause.");
+        RESUME(
+                Effect.ADJUSTS_LOCAL,
+                "running",
+                "Continue a frozen node (SIGCONT)",
+                "Undoes playground pause.");
 
+        private final Effect effect;
         private final String result;
         private final String summary;
         private final String about;
 
-        NodeAction(String result, String summary, String about) {
+        NodeAction(Effect effect, String result, String summary, String about) {
+            this.effect = effect;
             this.result = result;
             this.summary = summary;
             this.about = about;
@@ -37,27 +51,25 @@ final class PlaygroundNodeCommand extends Verb implements Callable<Integer> {
 
     private final DirectoryOption directory;
     private final NodeAction action;
-    private List<String> names = List.of();
+    private final Value<List<String>> names =
+            syntax.text("ID", "ids or addresses of the nodes").oneOrMore();
 
     PlaygroundNodeCommand(DirectoryOption directory, NodeAction action) {
+        String command = "raftctl playground " + action.name().toLowerCase(Locale.ROOT);
+        super(action.effect, """
+                %s
+                %s
+                $ %s n1
+                $ %s n1 n2
+                """.formatted(action.summary, action.about, command, command));
         this.directory = directory;
         this.action = action;
     }
 
     @Override
-    public void describe(Syntax syntax) {
-        syntax.about(action.summary, action.about);
-        syntax.parameters("ID", 1)
-                .about("ids or addresses of the nodes")
-                .takesAll(String.class, words -> names = words);
-        String command = "raftctl playground " + action.name().toLowerCase(Locale.ROOT);
-        syntax.examples(command + " n1", command + " n1 n2");
-    }
-
-    @Override
-    public Integer call() {
+    protected void run() {
         Playground playground = directory.open();
-        List<LocalNode> nodes = names.stream()
+        List<LocalNode> nodes = names.get().stream()
                 .flatMap(word -> TypedText.items(word).stream())
                 .map(playground::node)
                 .distinct()
@@ -78,7 +90,6 @@ final class PlaygroundNodeCommand extends Verb implements Callable<Integer> {
                 !changed.isEmpty(),
                 Phrases.and(changed) + (changed.size() == 1 ? " is " : " are ") + action.result
                         + " now");
-        return 0;
     }
 
     /** Fails if the action would be refused, so that it is applied to all nodes or to none. */

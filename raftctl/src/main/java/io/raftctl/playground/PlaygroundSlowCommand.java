@@ -1,7 +1,9 @@
 package io.raftctl.playground;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Option;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Text;
 import io.raftd.protocol.ErrorCode;
@@ -10,57 +12,45 @@ import io.raftd.text.Phrases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl playground slow} delays the messages or fsyncs of a node in a local cluster. */
-final class PlaygroundSlowCommand extends Verb implements Callable<Integer> {
+final class PlaygroundSlowCommand extends Verb {
     /** The longest delay that raftd accepts. */
     private static final Duration LONGEST = Duration.ofMinutes(1);
 
     private final DirectoryOption directory;
 
-    private String id = "";
-    private @Nullable Duration link;
-    private @Nullable Duration disk;
+    private final Value<String> id =
+            syntax.text("ID", "id or address of the node").required();
+    private final Option<Duration> link = syntax.duration(
+            "--link DURATION", "delay added to each message to or from other nodes");
+    private final Option<Duration> disk = syntax.duration("--disk DURATION", """
+            delay added to each fsync of the log, the term or the vote
+            """);
 
     PlaygroundSlowCommand(DirectoryOption directory) {
+        super(Effect.CHANGES_LOCAL, """
+                Slow down a node's network or disk
+                The delay replaces any earlier delay of the same kind, and lasts until you run
+                'playground heal'. Partitions are not affected.
+                $ raftctl playground slow n1 --disk 50ms
+                $ raftctl playground slow n2 --link 100ms --disk 10ms
+                $ raftctl playground heal
+                """);
         this.directory = directory;
     }
 
     @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Slow down a node's network or disk",
-                "The delay replaces any earlier delay of the same kind, and lasts until you"
-                        + " run 'playground heal'. Partitions are not affected.");
-        syntax.parameter("ID")
-                .about("id or address of the node")
-                .takes(String.class, value -> id = value);
-        syntax.option("--link")
-                .label("DURATION")
-                .about("delay added to each message to or from other nodes")
-                .takes(Duration.class, value -> link = value);
-        syntax.option("--disk")
-                .label("DURATION")
-                .about("delay added to each fsync of the log, the term or the vote")
-                .takes(Duration.class, value -> disk = value);
-        syntax.examples(
-                "raftctl playground slow n1 --disk 50ms",
-                "raftctl playground slow n2 --link 100ms --disk 10ms",
-                "raftctl playground heal");
-    }
-
-    @Override
-    public Integer call() {
-        if (link == null && disk == null) {
+    protected void run() {
+        if (link.get() == null && disk.get() == null) {
             throw Failure.usage("--link or --disk is missing")
                     .withNext("add --link 100ms or --disk 50ms");
         }
-        checkLimit("--link", link);
-        checkLimit("--disk", disk);
+        checkLimit("--link", link.get());
+        checkLimit("--disk", disk.get());
         Playground playground = directory.open();
-        LocalNode slow = playground.node(id);
+        LocalNode slow = playground.node(id.get());
         if (slow.state() == LocalNode.State.STOPPED) {
             throw new Failure(ErrorCode.REFUSED, slow.id() + " is stopped")
                     .withNext(directory.command("start " + slow.id()));
@@ -73,16 +63,15 @@ final class PlaygroundSlowCommand extends Verb implements Callable<Integer> {
                     slow.id() + " is slow now: " + delays(),
                     slow.id() + " already has this delay");
         }
-        return 0;
     }
 
     private String delays() {
         List<String> delays = new ArrayList<>();
-        if (link != null) {
-            delays.add(Phrases.duration(link.toMillis()) + " more per message");
+        if (link.get() != null) {
+            delays.add(Phrases.duration(link.get().toMillis()) + " more per message");
         }
-        if (disk != null) {
-            delays.add(Phrases.duration(disk.toMillis()) + " more per fsync");
+        if (disk.get() != null) {
+            delays.add(Phrases.duration(disk.get().toMillis()) + " more per fsync");
         }
         return Phrases.and(delays);
     }
@@ -98,13 +87,13 @@ final class PlaygroundSlowCommand extends Verb implements Callable<Integer> {
 
     private Faults slowed(Faults now, Playground playground, String self) {
         Faults.Builder next = now.toBuilder();
-        if (disk != null) {
-            next.setForceDelayMs((int) disk.toMillis());
+        if (disk.get() != null) {
+            next.setForceDelayMs((int) disk.get().toMillis());
         }
-        if (link != null) {
+        if (link.get() != null) {
             for (LocalNode peer : playground.nodes()) {
                 if (!peer.id().equals(self)) {
-                    builder(next, peer.id()).setDelayMs((int) link.toMillis());
+                    builder(next, peer.id()).setDelayMs((int) link.get().toMillis());
                 }
             }
         }

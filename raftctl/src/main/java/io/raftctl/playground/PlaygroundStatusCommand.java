@@ -1,40 +1,35 @@
 package io.raftctl.playground;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.playground.LocalNode.State;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Faults;
 import io.raftd.text.Advice;
-
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.Callable;
 
 /** {@code raftctl playground status} shows a local cluster's processes and injected faults. */
-final class PlaygroundStatusCommand extends Verb implements Callable<Integer> {
+final class PlaygroundStatusCommand extends Verb {
     /** This timeout is short because a paused node never answers. */
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
     private final DirectoryOption directory;
 
     PlaygroundStatusCommand(DirectoryOption directory) {
+        super(Effect.READS_LOCAL, """
+                Show the processes and their faults
+                A fault is a partition or a delay that you added with playground partition or
+                playground slow. To see roles and health, use raftctl status.
+                $ raftctl playground status
+                $ raftctl playground status -o json
+                """);
         this.directory = directory;
     }
 
     @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Show the processes and their faults",
-                "A fault is a partition or a delay that you added with playground"
-                        + " partition or playground slow. To see roles and health, use raftctl"
-                        + " status.");
-        syntax.examples("raftctl playground status", "raftctl playground status -o json");
-    }
-
-    @Override
-    public Integer call() {
+    protected void run() {
         Playground playground = directory.open();
         Map<String, Faults> faults = Map.of();
         if (playground.nodes().stream().anyMatch(node -> node.state() == State.RUNNING)) {
@@ -47,7 +42,6 @@ final class PlaygroundStatusCommand extends Verb implements Callable<Integer> {
                 globals().say("The faults are unknown: " + new Advice(e.problem(), e.next()));
             }
         }
-        globals().output().print(new PlaygroundDocument(playground, faults));
-        return 0;
+        print(new PlaygroundDocument(playground, faults));
     }
 }

@@ -1,7 +1,9 @@
 package io.raftctl.playground;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Flag;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.TlsOptions;
 import io.raftctl.output.OutputFormat;
@@ -24,57 +26,51 @@ final class UpOptions {
     private static final String DEFAULT_PORT = "7001";
     private static final String PORT_ADVICE = "--base-port 7001 or --base-port auto";
 
-    private @Nullable Integer nodes;
-    private @Nullable String basePort;
-    private boolean detach;
-    private boolean tls;
+    private final Option<Integer> nodes;
+    private final Option<String> basePort;
+    private final Flag detach;
+    private final Syntax redefined = new Syntax();
+    private final Flag tls = redefined.flag("--tls", "create certificates and require TLS");
 
-    void describe(Syntax syntax) {
-        syntax.option("--nodes")
-                .label("N")
-                .about("number of nodes in a new playground (default 3)")
-                .takes(Integer.class, value -> nodes = value);
-        syntax.option("--base-port")
-                .label("PORT")
-                .about("port of node n1 in a new playground (default 7001). The other nodes"
-                        + " use the next ports. 'auto' picks free ports")
-                .takes(String.class, value -> basePort = value);
-        syntax.option("--detach")
-                .about("return when the cluster is ready, and leave it running")
-                .flag(on -> detach = on);
+    UpOptions(Syntax syntax) {
+        nodes = syntax.integer("--nodes N", "number of nodes in a new playground (default 3)");
+        basePort = syntax.text("--base-port PORT", """
+                port of node n1 in a new playground (default 7001). The other nodes use the next
+                ports. 'auto' picks free ports
+                """);
+        detach = syntax.flag("--detach", """
+                return when the cluster is ready, and leave it running
+                """);
     }
 
     /** Replaces the global option {@code --tls DIR} with a flag. */
     void adapt(CommandSpec spec) {
-        Syntax.redefine(spec, "--tls")
-                .about("create certificates and require TLS")
-                .flag(on -> tls = on);
+        redefined.redefineIn(spec);
     }
 
-    int up(Globals globals, DirectoryOption directory) {
-        checkNodes(nodes == null ? DEFAULT_NODES : nodes);
+    void up(Globals globals, DirectoryOption directory) {
+        checkNodes(nodes.get() == null ? DEFAULT_NODES : nodes.get());
         Optional<NodeLauncher> launcher = Playground.up(
                 directory.path(),
                 plan(directory.path()),
                 directory.settings(),
-                tls,
+                tls.isSet(),
                 directory.login());
         if (launcher.isEmpty()) {
             globals.output()
                     .print("unchanged", new PlaygroundDocument(directory.open(), null)::json);
             globals.say("The cluster is already running");
-            return 0;
+            return;
         }
         globals.invocation().changed();
-        if (detach) {
+        if (detach.isSet()) {
             launcher.get().detach();
         }
-        globals.output().print(ready(globals, directory, detach));
-        if (!detach) {
+        globals.output().print(ready(globals, directory, detach.isSet()));
+        if (!detach.isSet()) {
 
             launcher.get().awaitDown();
         }
-        return 0;
     }
 
     /** Returns the report for a cluster that has just started. */
@@ -114,7 +110,9 @@ final class UpOptions {
         boolean exists = Playground.exists(dir);
         int count = exists ? Playground.in(dir).nodes().size() : DEFAULT_NODES;
         String port = exists ? "auto" : DEFAULT_PORT;
-        return plan(nodes == null ? count : nodes, basePort == null ? port : basePort);
+        return plan(
+                nodes.get() == null ? count : nodes.get(),
+                basePort.get() == null ? port : basePort.get());
     }
 
     static RequestedLayout plan(int nodes, String basePort) {

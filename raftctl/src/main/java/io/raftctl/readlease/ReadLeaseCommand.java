@@ -1,9 +1,7 @@
 package io.raftctl.readlease;
 
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,15 +9,14 @@ import org.jspecify.annotations.Nullable;
  * leader serve linearizable reads without contacting a quorum for each read.
  */
 public final class ReadLeaseCommand extends VerbGroup {
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Let the leader answer reads without asking a quorum",
-                "For the leases of keys, see 'raftctl leases'.");
-        syntax.examples(
-                "raftctl read-lease show",
-                "raftctl read-lease on --duration 500ms --dry-run",
-                "raftctl read-lease off");
+    public ReadLeaseCommand() {
+        super("""
+                Let the leader answer reads without asking a quorum
+                For the leases of keys, see 'raftctl leases'.
+                $ raftctl read-lease show
+                $ raftctl read-lease on --duration 500ms --dry-run
+                $ raftctl read-lease off
+                """);
     }
 
     @Override

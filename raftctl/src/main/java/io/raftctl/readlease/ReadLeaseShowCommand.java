@@ -1,6 +1,6 @@
 package io.raftctl.readlease;
 
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
@@ -13,12 +13,11 @@ import io.raftctl.output.TextPage;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.Lease;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl read-lease show} prints the cluster's current read lease settings. */
-final class ReadLeaseShowCommand extends Verb implements Callable<Integer> {
+final class ReadLeaseShowCommand extends Verb {
     private static final List<Column<ClusterView>> COLUMNS = List.of(
             Column.of("LEASE", view -> view.lease() == null ? "off" : "on"),
             Column.of("DURATION", of(lease -> Text.exactly(lease.durationMs()))),
@@ -26,23 +25,24 @@ final class ReadLeaseShowCommand extends Verb implements Callable<Integer> {
             Column.of("TRUSTED", of(lease -> Text.exactly(lease.trustedMs()))),
             Column.of("CONFIG", ClusterView::configIndex));
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Show the read lease",
-                "With the read lease on, the leader may answer reads without asking the"
-                        + " other nodes for a limited time after each confirmation by a quorum."
-                        + " The column TRUSTED shows that time. It equals the duration of the"
-                        + " read lease minus an allowance for clock drift. CONFIG is the log"
-                        + " index at which the cluster's configuration was last changed.");
-        syntax.examples("raftctl read-lease show", "raftctl read-lease show -o json");
+    ReadLeaseShowCommand() {
+        super(Effect.READS_CLUSTER, """
+                Show the read lease
+                With the read lease on, the leader may answer reads without asking the other nodes
+                for a limited time after each confirmation by a quorum. The column TRUSTED shows
+                that time. It equals the duration of the read lease minus an allowance for clock
+                drift. CONFIG is the log index at which the cluster's configuration was last
+                changed.
+                $ raftctl read-lease show
+                $ raftctl read-lease show -o json
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         try (ClusterProbe probe = new ClusterProbe(globals())) {
             ClusterView view = ChangeRequester.requireFormed(probe.view(Inquiry.STATUS));
-            globals().output().print(new Document() {
+            print(new Document() {
                 @Override
                 public void text(TextPage page) {
                     page.table(COLUMNS, List.of(view));
@@ -54,7 +54,6 @@ final class ReadLeaseShowCommand extends Verb implements Callable<Integer> {
                     ReadLeaseTerms.json(json, view.lease());
                 }
             });
-            return 0;
         }
     }
 

@@ -1,63 +1,56 @@
 package io.raftctl.recover;
 
+import io.raftctl.cli.Effect;
+import io.raftctl.cli.Flag;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.SharedOptions;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.InputFile;
 import io.raftctl.recover.RecoverApply.Action;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 
 /**
  * {@code raftctl recover apply}: applies a recovery plan to the data directory of a node that
  * survived a loss of quorum.
  */
-final class RecoverApplyCommand extends Verb implements Callable<Integer> {
-    private Path file = Path.of("");
+final class RecoverApplyCommand extends Verb {
+    private final Value<Path> file =
+            syntax.path("PLAN", "file from 'recover plan', or - for stdin").required();
+    private final Value<Path> directory = SharedOptions.dataDirectory(
+                    syntax, "the data directory of a survivor")
+            .required();
+    private final Flag dryRun = SharedOptions.dryRun(syntax);
 
-    private Path directory = Path.of("");
-
-    private boolean dryRun;
-
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Create the new cluster from the plan",
-                "A survivor is a node whose survey you gave to 'recover plan'. Run this"
-                        + " command first on the survivor that the plan chose, and then on"
-                        + " every other survivor. The command asks for confirmation.",
-                "The chosen node keeps its keys and becomes the only voter of a new cluster.",
-                "The other survivors can then join that cluster.",
-                "The command keeps each node's old data in a folder inside DIR, and"
-                        + " deletes nothing.",
-                "If the command is interrupted, run it again to continue.",
-                "It prints 'unchanged' if the plan has been applied already.",
-                "Exit code 6: the node is running, or DIR does not match its survey.",
-                "Exit code 7: PLAN or DIR does not exist.",
-                "Exit code 9: PLAN is incomplete or was edited, or DIR has been damaged"
-                        + " since the survey.");
-        syntax.parameter("PLAN")
-                .about("file from 'recover plan', or - for stdin")
-                .takes(Path.class, value -> file = value);
-        SharedOptions.dataDirectory(syntax)
-                .about("the data directory of a survivor")
-                .required()
-                .takes(Path.class, value -> directory = value);
-        SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
-        syntax.examples(
-                "raftctl recover apply rescue.plan --data-dir /var/lib/raftd --dry-run",
-                "raftctl recover apply rescue.plan --data-dir /var/lib/raftd",
-                "sudo -u raftd raftctl recover apply rescue.plan --data-dir /var/lib/raftd -y");
+    RecoverApplyCommand() {
+        super(Effect.CHANGES_LOCAL, """
+                Create the new cluster from the plan
+                A survivor is a node whose survey you gave to 'recover plan'. Run this command first
+                on the survivor that the plan chose, and then on every other survivor. The command
+                asks for confirmation.
+                The chosen node keeps its keys and becomes the only voter of a new cluster.
+                The other survivors can then join that cluster.
+                The command keeps each node's old data in a folder inside DIR, and deletes nothing.
+                If the command is interrupted, run it again to continue.
+                It prints 'unchanged' if the plan has been applied already.
+                Exit code 6: the node is running, or DIR does not match its survey.
+                Exit code 7: PLAN or DIR does not exist.
+                Exit code 9: PLAN is incomplete or was edited, or DIR has been damaged since the
+                survey.
+                $ raftctl recover apply rescue.plan --data-dir /var/lib/raftd --dry-run
+                $ raftctl recover apply rescue.plan --data-dir /var/lib/raftd
+                $ sudo -u raftd raftctl recover apply rescue.plan --data-dir /var/lib/raftd -y
+                """);
     }
 
     @Override
-    public Integer call() {
-        PlanFile plan = PlanFile.read(new InputFile(file, globals().console().in()));
-        try (RecoverApply recovery =
-                RecoverApply.open(plan, directory, globals().delayedProgress(), dryRun)) {
-            ApplyDocument document = new ApplyDocument(plan, recovery, dryRun);
-            if (!dryRun && recovery.action() != Action.NOTHING) {
+    protected void run() {
+        PlanFile plan =
+                PlanFile.read(new InputFile(file.get(), globals().console().in()));
+        try (RecoverApply recovery = RecoverApply.open(
+                plan, directory.get(), globals().delayedProgress(), dryRun.isSet())) {
+            ApplyDocument document = new ApplyDocument(plan, recovery, dryRun.isSet());
+            if (!dryRun.isSet() && recovery.action() != Action.NOTHING) {
                 globals()
                         .confirmation()
                         .ask(document.question(), document.consequences().toArray(String[]::new));
@@ -67,11 +60,10 @@ final class RecoverApplyCommand extends Verb implements Callable<Integer> {
                 Interrupts.holdOff(recovery::execute);
                 globals().invocation().changed();
             }
-            globals().output().print(document);
+            print(document);
             if (recovery.action() == Action.NOTHING && !globals().format().isJson()) {
                 globals().say("The plan has been applied to " + recovery.node() + " already");
             }
         }
-        return 0;
     }
 }

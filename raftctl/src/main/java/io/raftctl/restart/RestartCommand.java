@@ -1,11 +1,14 @@
 package io.raftctl.restart;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Flag;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.SharedOptions;
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.TypedPasswords;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.ClusterSummary;
@@ -29,85 +32,69 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl restart}: restarts or upgrades all members without an outage. */
-public final class RestartCommand extends Verb implements Callable<Integer> {
+public final class RestartCommand extends Verb {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final Duration COMMAND_TIMEOUT = Duration.ofHours(1);
 
     private final List<RestartedNode> restarted = new ArrayList<>();
-    private List<String> words = List.of();
-    private List<String> skip = List.of();
-    private @Nullable Long sinceMs;
-    private Duration pause = Duration.ZERO;
-    private boolean dryRun;
-    private boolean force;
+    private final Value<List<String>> words = syntax.text("CMD", """
+            the program that restarts one node, and its arguments; no shell reads them
+            """).oneOrMore();
+    private final Option<Long> sinceMs =
+            syntax.option("--since TIME", Long.class, RestartCommand::parseSince, """
+            continue a run: skip nodes that have started since TIME, and begin with nodes that are
+            down
+            """);
+    private final Value<List<String>> skip = syntax.text("--skip ID", """
+            leave this member alone, even if it is down; may be repeated
+            """).repeatable();
+    private final Value<Duration> pause =
+            syntax.duration("--pause DURATION", """
+            wait this long between nodes, and stop if a restarted node crashes
+            """).orElse(Duration.ZERO);
+    private final Flag dryRun =
+            SharedOptions.dryRun(syntax, "show the order and the commands, and change nothing");
+    private final Flag force = syntax.flag("--force", """
+            do without the lock against a second restart, as a full store requires
+            """);
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Restart or upgrade all nodes, one at a time",
-                "Runs CMD once for each member: learners first, then followers, and the leader"
-                        + " last, after it has handed over. In the arguments, {id}, {host} and"
-                        + " {address} stand for the node. CMD's output goes to standard error.",
-                "Before each node, every member must be up, and the cluster must be able to lose"
-                        + " that node. CMD has --timeout (default 1h) to end, and is left running"
-                        + " after that. The node then has --timeout (default 5m) to come back and"
-                        + " catch up; by default, that time starts again while it makes progress."
-                        + " The first failure stops the run, and prints the command that"
-                        + " continues it.",
-                "",
-                "Exit codes:",
-                "  0   all nodes were restarted",
-                "  6   refused; nothing changed",
-                "  11  stopped on the way");
-        syntax.parameters("CMD", 1)
-                .about("the program that restarts one node, and its arguments; no shell reads them")
-                .takesAll(String.class, values -> words = values);
-        syntax.option("--since")
-                .label("TIME")
-                .about("continue a run: skip nodes that have started since TIME, and begin with"
-                        + " nodes that are down")
-                .takes(
-                        String.class,
-                        text -> sinceMs = Times.parseStart(text, Instant.now()).toEpochMilli());
-        syntax.option("--skip")
-                .label("ID")
-                .about("leave this member alone, even if it is down; may be repeated")
-                .takesAll(
-                        String.class,
-                        lists -> skip = lists.stream()
-                                .flatMap(list -> TypedText.items(list).stream())
-                                .toList());
-        syntax.option("--pause")
-                .label("DURATION")
-                .about("wait this long between nodes, and stop if a restarted node crashes")
-                .takes(Duration.class, value -> pause = value);
-        SharedOptions.dryRun(syntax)
-                .about("show the order and the commands, and change nothing")
-                .flag(on -> dryRun = on);
-        syntax.option("--force")
-                .about("do without the lock against a second restart, as a full store requires")
-                .flag(on -> force = on);
-        syntax.examples(
-                "raftctl restart -- ssh {host} sudo systemctl restart raftd",
-                "raftctl restart --dry-run -- docker restart raftd-{id}",
-                "raftctl restart --yes --pause 2m --skip n3 -- ./upgrade.sh {host}");
+    public RestartCommand() {
+        super(Effect.CHANGES_CLUSTER, """
+                Restart or upgrade all nodes, one at a time
+                Runs CMD once for each member: learners first, then followers, and the leader last,
+                after it has handed over. In the arguments, {id}, {host} and {address} stand for the
+                node. CMD's output goes to standard error.
+                Before each node, every member must be up, and the cluster must be able to lose that
+                node. CMD has --timeout (default 1h) to end, and is left running after that. The
+                node then has --timeout (default 5m) to come back and catch up; by default, that
+                time starts again while it makes progress. The first failure stops the run, and
+                prints the command that continues it.
+
+                Exit codes:
+                  0   all nodes were restarted
+                  6   refused; nothing changed
+                  11  stopped on the way
+                $ raftctl restart -- ssh {host} sudo systemctl restart raftd
+                $ raftctl restart --dry-run -- docker restart raftd-{id}
+                $ raftctl restart --yes --pause 2m --skip n3 -- ./upgrade.sh {host}
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         List<String> typed = globals().invocation().arguments();
-        if (!typed.contains("--") && words.size() == 1 && !words.getFirst().contains("/")) {
-            throw notForOneNode(words.getFirst());
+        if (!typed.contains("--")
+                && words.get().size() == 1
+                && !words.get().getFirst().contains("/")) {
+            throw notForOneNode(words.get().getFirst());
         }
-        if (typed.indexOf("--") != typed.size() - words.size() - 1) {
+        if (typed.indexOf("--") != typed.size() - words.get().size() - 1) {
             throw Failure.usage("cannot tell where the command begins")
                     .withNext("write all options, then --, then the command");
         }
-        CommandTemplate command = new CommandTemplate(words);
+        CommandTemplate command = new CommandTemplate(words.get());
         if (!command.namesTheNode()) {
             globals().say("The command names no node: it has no {id}, {host} or {address}");
         }
@@ -115,22 +102,22 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
         try (ClusterProbe probe = new ClusterProbe(
                 globals().machine(), globals().clients().within(request), request)) {
             var timing = new RollingRestart.Timing(
-                    globals().timeout(COMMAND_TIMEOUT), globals().timeout(TIMEOUT), pause);
+                    globals().timeout(COMMAND_TIMEOUT), globals().timeout(TIMEOUT), pause.get());
             RollingRestart run = new RollingRestart(globals(), probe, command, timing);
             ClusterView view = probe.view(Inquiry.LEADER);
             checkSkipped(view);
-            RestartPlan plan = new RestartPlan(run.poll(), skip, sinceMs);
+            RestartPlan plan = new RestartPlan(run.poll(), skipped(), sinceMs.get());
             List<NodeView> order = plan.order(run.latest());
             List<String> lines = order.stream()
                     .map(node -> "  " + CommandTemplate.line(command.of(node)))
                     .toList();
             String obstacle = plan.obstacle(run.latest());
-            if (obstacle != null && (sinceMs == null || dryRun)) {
+            if (obstacle != null && (sinceMs.get() == null || dryRun.isSet())) {
                 throw refusal(obstacle, run);
             }
-            if (dryRun) {
-                globals().output().print(planDocument(run.latest(), order, command));
-                return 0;
+            if (dryRun.isSet()) {
+                print(planDocument(run.latest(), order, command));
+                return;
             }
             if (!order.isEmpty()) {
                 globals()
@@ -141,12 +128,26 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
             }
             restart(run, probe);
             summarize(run.leaderChanges());
-            return 0;
         }
     }
 
+    @Override
+    protected boolean isSuggestedAsTyped() {
+        return true;
+    }
+
+    private static long parseSince(String text) {
+        return Times.parseStart(text, Instant.now()).toEpochMilli();
+    }
+
+    private List<String> skipped() {
+        return skip.get().stream()
+                .flatMap(list -> TypedText.items(list).stream())
+                .toList();
+    }
+
     private void checkSkipped(ClusterView view) {
-        for (String name : skip) {
+        for (String name : skipped()) {
             if (view.member(name) == null) {
                 throw new Failure(ErrorCode.NOT_FOUND, "--skip: no member '" + name + "'")
                         .withNext(Phrases.or(names(view.members())));
@@ -156,14 +157,15 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
 
     private Failure refusal(String obstacle, RollingRestart run) {
         if (run.latest().members().stream()
-                .anyMatch(node ->
-                        RestartPlan.lacksRelay(node) && skip.stream().noneMatch(node::isCalled))) {
+                .anyMatch(node -> RestartPlan.lacksRelay(node)
+                        && skipped().stream().noneMatch(node::isCalled))) {
             return new Failure(ErrorCode.REFUSED, obstacle)
                     .unchanged()
                     .withNext("run this on a machine that reaches every member");
         }
         List<String> down = names(run.latest().members().stream()
-                .filter(node -> RestartPlan.isDown(node) && skip.stream().noneMatch(node::isCalled))
+                .filter(node ->
+                        RestartPlan.isDown(node) && skipped().stream().noneMatch(node::isCalled))
                 .toList());
         return new Failure(ErrorCode.REFUSED, obstacle)
                 .unchanged()
@@ -185,9 +187,10 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
     private void restart(RollingRestart run, ClusterProbe probe) {
         Interrupts interrupts = Interrupts.ofThisThread();
         try (interrupts;
-                RestartLock lock = force ? null : RestartLock.take(globals(), probe.client())) {
+                RestartLock lock =
+                        force.isSet() ? null : RestartLock.take(globals(), probe.client())) {
             // Plan again, because nodes may have come and gone during the question and the wait.
-            RestartPlan plan = new RestartPlan(run.poll(), skip, sinceMs);
+            RestartPlan plan = new RestartPlan(run.poll(), skipped(), sinceMs.get());
             Step continuation = continuation(run.nowMs());
             if (!plan.order(run.latest()).isEmpty()) {
                 globals().say("If this run is cut short, continue with: " + continuation);
@@ -249,8 +252,9 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
                 line.add(typed.get(i));
             }
         }
-        line.addAll(List.of("--since", Text.time(sinceMs == null ? nowMs : sinceMs), "--"));
-        line.addAll(words);
+        line.addAll(
+                List.of("--since", Text.time(sinceMs.get() == null ? nowMs : sinceMs.get()), "--"));
+        line.addAll(words.get());
         return Step.run(line);
     }
 
@@ -271,7 +275,7 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
         if (globals().format() != OutputFormat.JSON) {
             String line =
                     ("%-" + width + "s  %-8s  %s").formatted(node.id(), node.role(), node.result());
-            globals().output().print(line, node::json);
+            print(line, node::json);
         }
     }
 
@@ -283,13 +287,11 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
                 ? "unchanged"
                 : "Restarted " + Phrases.count(restarted.size(), "node") + " with "
                         + Phrases.count(leaderChanges, "change") + " of leader";
-        globals()
-                .output()
-                .print(
-                        line,
-                        json -> json.change(false, !restarted.isEmpty())
-                                .put("leaderChanges", leaderChanges)
-                                .array("nodes", restarted, (entry, node) -> node.json(entry)));
+        print(
+                line,
+                json -> json.change(false, !restarted.isEmpty())
+                        .put("leaderChanges", leaderChanges)
+                        .array("nodes", restarted, (entry, node) -> node.json(entry)));
     }
 
     private static Document planDocument(

@@ -1,6 +1,7 @@
 package io.raftctl.shell;
 
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
@@ -9,10 +10,8 @@ import io.raftctl.playground.LocalNode;
 import io.raftctl.view.NodeView;
 import io.raftd.protocol.NodeId;
 import io.raftd.units.Quantities;
-
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -28,56 +27,53 @@ import java.util.regex.Pattern;
  * <p>A user should wait at most 300 ms for a completion, and the JVM needs about 100 ms to start.
  * The default time limit is therefore 200 ms.
  */
-public final class CompleteCommand extends Verb implements Callable<Integer> {
+public final class CompleteCommand extends Verb {
     /** Matches text that is safe to print on a terminal. */
     private static final Pattern PRINTABLE = Pattern.compile("[!-~]+");
 
-    private String kind = "";
+    private final Value<String> kind = syntax.text("KIND", """
+            which ids to print: 'members', 'voters' or 'learners' asks the cluster, 'nodes' lists
+            the playground's nodes, and 'contexts' the contexts
+            """).orElse("");
+    private final Value<Duration> budget = syntax.duration(
+                    "--within DURATION", "time limit (default 200ms); --timeout has no effect")
+            .orElse(Duration.ofMillis(200));
+    private final DirectoryOption directory = new DirectoryOption(syntax, this::globals);
 
-    private Duration budget = Duration.ofMillis(200);
-
-    private final DirectoryOption directory = new DirectoryOption(this::globals);
-
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.hidden();
-        syntax.about("Print node ids for the completion scripts");
-        syntax.optionalParameter("KIND")
-                .about("which ids to print: 'members', 'voters' or 'learners' asks the"
-                        + " cluster, 'nodes' lists the playground's nodes, and"
-                        + " 'contexts' the contexts")
-                .takes(String.class, value -> kind = value);
-        syntax.option("--within")
-                .label("DURATION")
-                .about("time limit (default 200ms); --timeout has no effect")
-                .takes(Duration.class, value -> budget = value);
-        directory.describe(syntax);
-        syntax.examples("raftctl __complete members");
+    public CompleteCommand() {
+        super(Effect.READS_CLUSTER, """
+                Print node ids for the completion scripts
+                $ raftctl __complete members
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected boolean isHidden() {
+        return true;
+    }
+
+    @Override
+    protected void run() {
         globals().connection().login().neverPrompt();
         FutureTask<List<String>> lines = new FutureTask<>(this::lines);
         Thread thread = new Thread(lines, "complete");
         thread.setDaemon(true);
         thread.start();
         try {
-            for (String line : lines.get(budget.toMillis(), TimeUnit.MILLISECONDS)) {
+            for (String line : lines.get(budget.get().toMillis(), TimeUnit.MILLISECONDS)) {
                 globals().output().write(line + "\n");
             }
             globals().output().flush();
-            return 0;
+            return;
         } catch (ExecutionException | TimeoutException e) {
-            return 0;
+            return;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return 0;
         }
     }
 
     private List<String> lines() {
-        return switch (kind) {
+        return switch (kind.get()) {
             case "members" -> members(node -> true);
             case "voters" -> members(NodeView::isVoter);
             case "learners" -> members(NodeView::isLearner);
@@ -101,7 +97,7 @@ public final class CompleteCommand extends Verb implements Callable<Integer> {
      * because a hostile node could put shell code in an id.
      */
     private List<String> members(Predicate<NodeView> wanted) {
-        Duration timeout = Quantities.fraction(budget, 4, 5);
+        Duration timeout = Quantities.fraction(budget.get(), 4, 5);
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             return probe.view(Inquiry.STATUS.quick()).members().stream()
                     .filter(wanted)

@@ -1,8 +1,10 @@
 package io.raftctl.shell;
 
 import io.raftctl.cli.Console;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Flag;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.Verb;
 import io.raftd.files.FileProblem;
 import io.raftd.files.TextFile;
@@ -13,48 +15,37 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@code raftctl shell}, which runs many verbs (raftctl subcommands) in one process. The
  * verbs come from a terminal, a script file or standard input.
  */
-public final class ShellCommand extends Verb implements Callable<Integer> {
-    private @Nullable Path fileParameter;
-    private @Nullable Path fileOption;
-    private boolean noHistory;
+public final class ShellCommand extends Verb {
+    private final Option<Path> fileParameter =
+            syntax.path("FILE", "the script to run; - is standard input");
+    private final Option<Path> fileOption =
+            syntax.path("-f --file FILE", "another way to give FILE");
+    private final Flag noHistory =
+            syntax.flag("--no-history", "do not read or save the command history");
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Run many commands in one session",
-                "All commands run in one process, so they have no start-up delay. On a"
-                        + " terminal, the shell has Tab completion and a history. Its prompt"
-                        + " shows the cluster, the leader and the health. Ctrl-C stops a"
-                        + " command. To leave, type exit or quit, or press Ctrl-D.",
-                "With a file, or if standard input is not a terminal, the shell runs a"
-                        + " script. It stops at the first command that fails, and returns the exit"
-                        + " code of that command. A script may be UTF-8 or UTF-16, with Unix or"
-                        + " Windows line ends.",
-                "Options that you give to raftctl shell become the defaults for each"
-                        + " command. Words are split and quoted as in sh, and # starts a comment."
-                        + " Variables and wildcards are not expanded.");
-        syntax.optionalParameter("FILE")
-                .about("the script to run; - is standard input")
-                .takes(Path.class, value -> fileParameter = value);
-        syntax.option("-f", "--file")
-                .label("FILE")
-                .about("another way to give FILE")
-                .takes(Path.class, value -> fileOption = value);
-        syntax.option("--no-history")
-                .about("do not read or save the command history")
-                .flag(on -> noHistory = on);
-        syntax.examples(
-                "raftctl shell",
-                "raftctl -e 10.0.0.1:7001 shell",
-                "raftctl shell seed.txt && echo seeded",
-                "printf 'kv put a 1\\nkv get a\\n' | raftctl shell");
+    public ShellCommand() {
+        // Each line of the shell has the effect of its own verb.
+        super(Effect.READS_LOCAL, """
+                Run many commands in one session
+                All commands run in one process, so they have no start-up delay. On a terminal, the
+                shell has Tab completion and a history. Its prompt shows the cluster, the leader and
+                the health. Ctrl-C stops a command. To leave, type exit or quit, or press Ctrl-D.
+                With a file, or if standard input is not a terminal, the shell runs a script. It
+                stops at the first command that fails, and returns the exit code of that command. A
+                script may be UTF-8 or UTF-16, with Unix or Windows line ends.
+                Options that you give to raftctl shell become the defaults for each command. Words
+                are split and quoted as in sh, and # starts a comment. Variables and wildcards are
+                not expanded.
+                $ raftctl shell
+                $ raftctl -e 10.0.0.1:7001 shell
+                $ raftctl shell seed.txt && echo seeded
+                $ printf 'kv put a 1\\nkv get a\\n' | raftctl shell
+                """);
     }
 
     @Override
@@ -63,24 +54,25 @@ public final class ShellCommand extends Verb implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         if (globals().invocation().isNested()) {
             throw Failure.usage("cannot start a shell inside raftctl shell")
                     .withNext("type a verb such as status, or exit this shell first");
         }
-        if (fileParameter != null && fileOption != null) {
-            throw Failure.usage("two scripts are given: " + fileOption + " and " + fileParameter)
+        if (fileParameter.get() != null && fileOption.get() != null) {
+            throw Failure.usage("two scripts are given: " + fileOption.get() + " and "
+                            + fileParameter.get())
                     .withNext("run raftctl shell once for each script");
         }
-        Path file = fileParameter != null ? fileParameter : fileOption;
+        Path file = fileParameter.get() != null ? fileParameter.get() : fileOption.get();
         try (ShellSession session = new ShellSession(globals())) {
             if (file != null && !file.toString().equals("-")) {
-                return runFile(session, file);
+                exitWith(runFile(session, file));
+            } else if (file != null || !globals().console().isTerminal("STDIN")) {
+                exitWith(runStandardInput(session));
+            } else {
+                exitWith(InteractiveShell.runOnSystemTerminal(session, !noHistory.isSet()));
             }
-            if (file != null || !globals().console().isTerminal("STDIN")) {
-                return runStandardInput(session);
-            }
-            return InteractiveShell.runOnSystemTerminal(session, !noHistory);
         }
     }
 

@@ -47,7 +47,7 @@ final class ShellSession implements Closeable, LiveSuggestions {
         // Validate the global options once now, instead of failing on every line.
         globals.connection().endpoints();
         context = globals.connection().context();
-        globals.connection().dialTimeout();
+        globals.dialTimeout();
         globals.connection().login().get();
         globals.timeout(Globals.REQUEST_TIMEOUT);
         globals.format();

@@ -3,6 +3,7 @@ package io.raftctl.snapshot;
 import io.raftctl.backup.PastState;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.TypedTime;
 import io.raftctl.offline.LogTimes;
@@ -20,39 +21,37 @@ import org.jspecify.annotations.Nullable;
 final class Moment {
     private static final int MAX_READINGS = 10;
 
-    private @Nullable Long before;
-    private @Nullable String atText;
+    private final Option<Long> before;
+    private final Option<String> atText;
     private @Nullable TypedTime at;
     private long atMs;
 
-    void describe(Syntax syntax) {
-        syntax.option("--before")
-                .label("INDEX")
-                .about("save the keys as they were just before this entry of 'raftctl log show'")
-                .takes(Long.class, value -> before = value);
-        syntax.option("--at")
-                .label("TIME")
-                .about("save the keys as they were at this time of the leader's clock, such as"
-                        + " 10:41 (UTC), 19:41+09:00, -15m or 2026-01-31T12:00:00Z")
-                .takes(String.class, value -> atText = value);
+    Moment(Syntax syntax) {
+        before = syntax.number("--before INDEX", """
+                save the keys as they were just before this entry of 'raftctl log show'
+                """);
+        atText = syntax.text("--at TIME", """
+                save the keys as they were at this time of the leader's clock, such as 10:41 (UTC),
+                19:41+09:00, -15m or 2026-01-31T12:00:00Z
+                """);
     }
 
     /** Checks the options. Call this before any other method. */
     void check() {
-        if (before != null && atText != null) {
+        if (before.get() != null && atText.get() != null) {
             throw Failure.usage("--before and --at both name a moment")
                     .withNext("omit one of them");
         }
-        if (before != null && before < 2) {
-            throw Failure.usage("no state comes before entry " + before)
+        if (before.get() != null && before.get() < 2) {
+            throw Failure.usage("no state comes before entry " + before.get())
                     .withNext(Step.of("find the index with:")
                             .command("log", "show", "--since", "15m"));
         }
-        at = atText == null ? null : new TypedTime("--at", atText);
+        at = atText.get() == null ? null : new TypedTime("--at", atText.get());
     }
 
     boolean isPast() {
-        return before != null || at != null;
+        return before.get() != null || at != null;
     }
 
     /** Settles what {@code --at} means, given the time by the leader's clock. */
@@ -81,15 +80,15 @@ final class Moment {
         if (at != null) {
             return indexAt(node, retained, lastIndex, times.get());
         }
-        if (before != null && before - 1 > lastIndex) {
+        if (before.get() != null && before.get() - 1 > lastIndex) {
             throw new Failure(
                             ErrorCode.NOT_FOUND,
                             node + " knows of committed entries only up to index " + lastIndex
-                                    + ", not " + (before - 1))
+                                    + ", not " + (before.get() - 1))
                     .withNext(Step.of("check the index with:")
                             .command("log", "show", "--last", "10"));
         }
-        return before == null ? lastIndex : before - 1;
+        return before.get() == null ? lastIndex : before.get() - 1;
     }
 
     private long indexAt(String node, ArchiveListed retained, long lastIndex, LogTimes times) {

@@ -1,29 +1,26 @@
 package io.raftctl.snapshot;
 
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /**
  * {@code raftctl snapshot}: groups the subcommands that take, save, check and restore snapshots.
  */
 public final class SnapshotCommand extends VerbGroup {
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Save and restore backups; take and install snapshots",
-                "Use the verbs 'save' and 'restore' for backups.",
-                "Nodes also keep snapshots of their own, so that they can shorten their logs.",
-                "Use 'take', 'list' and 'install' for the nodes' own snapshots.");
-        syntax.examples(
-                "raftctl snapshot save backup.snap",
-                "raftctl snapshot verify backup.snap",
-                "raftctl snapshot diff backup.snap",
-                "raftctl snapshot restore backup.snap",
-                "raftctl snapshot take --all",
-                "raftctl snapshot list");
+    public SnapshotCommand() {
+        super("""
+                Save and restore backups; take and install snapshots
+                Use the verbs 'save' and 'restore' for backups.
+                Nodes also keep snapshots of their own, so that they can shorten their logs.
+                Use 'take', 'list' and 'install' for the nodes' own snapshots.
+                $ raftctl snapshot save backup.snap
+                $ raftctl snapshot verify backup.snap
+                $ raftctl snapshot diff backup.snap
+                $ raftctl snapshot restore backup.snap
+                $ raftctl snapshot take --all
+                $ raftctl snapshot list
+                """);
     }
 
     @Override

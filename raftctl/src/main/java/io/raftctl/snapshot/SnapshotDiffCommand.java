@@ -3,8 +3,10 @@ package io.raftctl.snapshot;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.raftctl.backup.BackupKeys;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Option;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.PinnedRange;
 import io.raftctl.cluster.Store;
@@ -21,14 +23,19 @@ import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.Step;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl snapshot diff}: compares a backup with another one, or with the cluster. */
-final class SnapshotDiffCommand extends Verb implements Callable<Integer> {
-    private Path first = Path.of("");
-    private @Nullable Path second;
-    private String prefix = "";
+final class SnapshotDiffCommand extends Verb {
+    private final Value<Path> first = syntax.path("A", """
+            snapshot file, DIR/ for the newest backup there, or - for stdin
+            """).required();
+    private final Option<Path> second =
+            syntax.path("B", "another backup, given like A (default: the cluster)");
+    private final Value<String> prefix = syntax.text(
+                    "--prefix PREFIX", "compare only the keys with this prefix")
+            .narrowing()
+            .orElse("");
 
     /** What was compared: a backup, or the cluster if {@code file} is null. */
     private record Side(@Nullable InputFile file, String clusterId, long revision) {
@@ -51,70 +58,60 @@ final class SnapshotDiffCommand extends Verb implements Callable<Integer> {
 
     private record Sides(Side before, Side after) {}
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "List the keys that differ from a backup",
-                "Lists the keys that were added, changed and deleted from A to B, in byte order,"
-                        + " and counts them. The table shortens long values unless you use"
-                        + " -o wide.",
-                "A key has changed if its value differs. Revisions, versions and leases are not"
-                        + " compared, so a key that was restored, rewritten or copied to another"
-                        + " cluster with the same value is unchanged. Expiring keys, such as locks,"
-                        + " are compared like all others.",
-                "With B, the command contacts no node. Without B, it reads the cluster's keys at"
-                        + " one revision. That can fail if the node fails or the output stands"
-                        + " still for 60 s.",
-                "Exit code 0: the list is complete, whether or not keys differ.",
-                "Exit code 7: a file does not exist.",
-                "Exit code 9: a file is damaged.");
-        syntax.parameter("A")
-                .about("snapshot file, DIR/ for the newest backup there, or - for stdin")
-                .takes(Path.class, value -> first = value);
-        syntax.optionalParameter("B")
-                .about("another backup, given like A (default: the cluster)")
-                .takes(Path.class, value -> second = value);
-        syntax.option("--prefix")
-                .label("PREFIX")
-                .about("compare only the keys with this prefix")
-                .takes(String.class, value -> prefix = value);
-        syntax.examples(
-                "raftctl snapshot diff backup.snap",
-                "raftctl snapshot diff monday.snap tuesday.snap --prefix app/",
-                "raftctl snapshot diff backups/ -o jsonl | jq -r .key");
+    SnapshotDiffCommand() {
+        super(Effect.READS_CLUSTER, """
+                List the keys that differ from a backup
+                Lists the keys that were added, changed and deleted from A to B, in byte order, and
+                counts them. The table shortens long values unless you use -o wide.
+                A key has changed if its value differs. Revisions, versions and leases are not
+                compared, so a key that was restored, rewritten or copied to another cluster with
+                the same value is unchanged. Expiring keys, such as locks, are compared like all
+                others.
+                With B, the command contacts no node. Without B, it reads the cluster's keys at one
+                revision. That can fail if the node fails or the output stands still for 60 s.
+                Exit code 0: the list is complete, whether or not keys differ.
+                Exit code 7: a file does not exist.
+                Exit code 9: a file is damaged.
+                $ raftctl snapshot diff backup.snap
+                $ raftctl snapshot diff monday.snap tuesday.snap --prefix app/
+                $ raftctl snapshot diff backups/ -o jsonl | jq -r .key
+                """);
     }
 
     @Override
-    public Integer call() {
-        if (InputFile.isStream(first) && first.equals(second)) {
+    protected void run() {
+        if (InputFile.isStream(first.get()) && first.get().equals(second.get())) {
             throw Failure.usage("A and B cannot both be read from stdin")
                     .withNext("name a file for one of them");
         }
-        if (second != null && !InputFile.isStream(second) && Files.notExists(second)) {
-            throw new Failure(ErrorCode.NOT_FOUND, second + " does not exist")
+        if (second.get() != null
+                && !InputFile.isStream(second.get())
+                && Files.notExists(second.get())) {
+            throw new Failure(ErrorCode.NOT_FOUND, second.get() + " does not exist")
                     .withNext("check the name of the file; a prefix of keys needs --prefix");
         }
         Listing<Difference> listing = globals().output().listing(Difference.SHAPE);
         KeyDiff diff = new KeyDiff(listing);
         Sides sides = BackupKeys.read(
-                globals(), first, before -> new Sides(Side.of(before), compare(diff, before)));
+                globals(),
+                first.get(),
+                before -> new Sides(Side.of(before), compare(diff, before)));
         diff.flush();
         listing.end(json -> {
             diff.json(json);
-            json.put("prefix", prefix);
+            json.put("prefix", prefix.get());
             sides.before.json(json, "before");
             sides.after.json(json, "after");
         });
         if (!globals().format().isJson()) {
             summarize(diff, sides.before, sides.after);
         }
-        return 0;
     }
 
     private Side compare(KeyDiff diff, BackupKeys before) {
-        KeyRange range = KeyRange.prefix(prefix.getBytes(UTF_8));
-        if (second != null) {
-            return BackupKeys.read(globals(), second, after -> {
+        KeyRange range = KeyRange.prefix(prefix.get().getBytes(UTF_8));
+        if (second.get() != null) {
+            return BackupKeys.read(globals(), second.get(), after -> {
                 diff.compare(before.keys(range), after.keys(range));
                 return Side.of(after);
             });
@@ -144,10 +141,12 @@ final class SnapshotDiffCommand extends Verb implements Callable<Integer> {
                     .say("The two are of different clusters: " + before.clusterId.substring(0, 8)
                             + " and " + after.clusterId.substring(0, 8));
         }
-        if (diff.isEmpty() && !prefix.isEmpty()) {
+        if (diff.isEmpty() && !prefix.get().isEmpty()) {
             globals()
-                    .say("Neither has a key with the prefix '" + prefix + "'"
-                            + (prefix.contains("*") ? "; in a prefix, * is no wildcard" : ""));
+                    .say("Neither has a key with the prefix '" + prefix.get() + "'"
+                            + (prefix.get().contains("*")
+                                    ? "; in a prefix, * is no wildcard"
+                                    : ""));
         }
     }
 }

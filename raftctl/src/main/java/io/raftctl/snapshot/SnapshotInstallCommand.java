@@ -1,9 +1,11 @@
 package io.raftctl.snapshot;
 
 import io.raftctl.backup.SnapshotTimeouts;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Flag;
 import io.raftctl.cli.SharedOptions;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
@@ -17,73 +19,63 @@ import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
-
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 
 /**
  * {@code raftctl snapshot install}: makes the leader send its newest snapshot to a member, and
  * waits until the member has caught up to that snapshot or, with {@code --force}, has installed it.
  */
-final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
-    private String name = "";
-    private boolean force;
-    private boolean dryRun;
+final class SnapshotInstallCommand extends Verb {
+    private final Value<String> name =
+            syntax.text("ID", "id or address of the member").required();
+    private final Flag force =
+            syntax.flag("--force", "install a snapshot even if the node needs none");
+    private final Flag dryRun = SharedOptions.dryRun(syntax);
+    private final SnapshotTimeouts timeouts = new SnapshotTimeouts(syntax);
 
-    private final SnapshotTimeouts timeouts = new SnapshotTimeouts();
-
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Send the leader's snapshot to a node",
-                "Waits until the node has all entries that the snapshot covers."
-                        + " Prints 'unchanged' if it has them already."
-                        + " A leader that has no snapshot takes one first.",
-                "With --force, the node replaces its state with a new snapshot, whatever its lag."
-                        + " That cures a node whose data differs from the others'. It keeps its log"
-                        + " and its vote, but its clients wait until the snapshot has arrived.",
-                "To put a backup file into a cluster, use 'raftctl snapshot restore'.");
-        syntax.parameter("ID")
-                .about("id or address of the member")
-                .takes(String.class, value -> name = value);
-        syntax.option("--force")
-                .about("install a snapshot even if the node needs none")
-                .flag(on -> force = on);
-        SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
-        timeouts.describe(syntax);
-        syntax.examples(
-                "raftctl snapshot install n3 --force", "raftctl snapshot install n3 -o json");
+    SnapshotInstallCommand() {
+        super(Effect.CHANGES_CLUSTER, """
+                Send the leader's snapshot to a node
+                Waits until the node has all entries that the snapshot covers. Prints 'unchanged' if
+                it has them already. A leader that has no snapshot takes one first.
+                With --force, the node replaces its state with a new snapshot, whatever its
+                lag. That cures a node whose data differs from the others'. It keeps its log and its
+                vote, but its clients wait until the snapshot has arrived.
+                To put a backup file into a cluster, use 'raftctl snapshot restore'.
+                $ raftctl snapshot install n3 --force
+                $ raftctl snapshot install n3 -o json
+                """);
     }
 
     @Override
-    public Integer call() {
-        if (name.endsWith(".snap") && new File(name).isFile()) {
+    protected void run() {
+        if (name.get().endsWith(".snap") && new File(name.get()).isFile()) {
             throw notABackup();
         }
         try (ClusterProbe probe = new ClusterProbe(globals())) {
             ClusterView view = probe.view(Inquiry.STATUS);
-            NodeView member = view.member(name);
-            if (member == null && isFile(name)) {
+            NodeView member = view.member(name.get());
+            if (member == null && isFile(name.get())) {
                 throw notABackup();
             }
             if (member == null) {
-                throw new Failure(ErrorCode.NOT_FOUND, "no member '" + name + "'")
+                throw new Failure(ErrorCode.NOT_FOUND, "no member '" + name.get() + "'")
                         .withNext(Step.run("member", "list"));
             }
             CheckedLeader leader = new CheckedLeader(globals(), probe, member.name());
-            if (dryRun) {
+            if (dryRun.isSet()) {
                 printPlan(probe, leader, member);
-                return 0;
+                return;
             }
-            if (force) {
+            if (force.isSet()) {
                 leader.find();
             }
             SnapshotInstall install =
                     new SnapshotInstall(globals(), probe, member, timeouts.begin(globals()));
-            Result result = force ? install.force(leader) : install.catchUp();
-            globals().output().print(document(member.name(), result));
+            Result result = force.isSet() ? install.force(leader) : install.catchUp();
+            print(document(member.name(), result));
             if (result.outcome() == Outcome.UNCHANGED && !globals().format().isJson()) {
                 globals()
                         .say(member.name() + " already has all entries up to index "
@@ -92,14 +84,13 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
                                         ? ""
                                         : "; --force installs a snapshot all the same"));
             }
-            return 0;
         }
     }
 
     private void printPlan(ClusterProbe probe, CheckedLeader leader, NodeView member) {
         String node = member.name();
         String doubt = leader.findWithoutAsking();
-        boolean sends = force || lacksSnapshot(probe.view(Inquiry.STATUS), node);
+        boolean sends = force.isSet() || lacksSnapshot(probe.view(Inquiry.STATUS), node);
         if (sends && leader.name().equals(node)) {
             throw new Failure(ErrorCode.REFUSED, node + " leads, so no node can send it a snapshot")
                     .withNext(Step.run("leader", "transfer"));
@@ -109,7 +100,7 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
                     .withNext(Step.run("doctor"));
         }
         List<String> lines = new ArrayList<>(
-                force
+                force.isSet()
                         ? List.of(
                                 leader.name() + " takes a snapshot, and " + node
                                         + " replaces its state with it.",
@@ -119,17 +110,15 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
                                         ? leader.name() + " sends its newest snapshot, because "
                                                 + node + " lacks entries of it."
                                         : "unchanged"));
-        if (force && doubt != null) {
+        if (force.isSet() && doubt != null) {
             lines.add(doubt);
         }
-        globals()
-                .output()
-                .print(Document.lines(
-                        lines,
-                        json -> json.put("node", node)
-                                .change(true, sends)
-                                .put("leader", leader.name())
-                                .put("warning", force ? doubt : null)));
+        print(Document.lines(
+                lines,
+                json -> json.put("node", node)
+                        .change(true, sends)
+                        .put("leader", leader.name())
+                        .put("warning", force.isSet() ? doubt : null)));
     }
 
     /** A leader without a snapshot would take one of all that it has applied. */
@@ -150,8 +139,8 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
     private Failure notABackup() {
         return new Failure(
                         ErrorCode.NOT_FOUND,
-                        "'" + name + "' is a file, but 'snapshot install' takes a member")
-                .withNext(restore(name));
+                        "'" + name.get() + "' is a file, but 'snapshot install' takes a member")
+                .withNext(restore(name.get()));
     }
 
     @Override

@@ -4,11 +4,12 @@ import io.raftctl.backup.RemoteArchive;
 import io.raftctl.backup.RemoteSnapshots;
 import io.raftctl.backup.SavedBackup;
 import io.raftctl.backup.TransferDeadline;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.NodeArgument;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.SharedOptions;
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
@@ -32,11 +33,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl snapshot list}: lists the snapshots of nodes, or the backups in a directory. */
-final class SnapshotListCommand extends Verb implements Callable<Integer> {
+final class SnapshotListCommand extends Verb {
     /** A snapshot, and the earliest moment of its node, or null if that is unknown. */
     private record Row(SnapshotRow snapshot, @Nullable SnapshotInfo earliest) {
         static final Listing.Shape<Row> SHAPE =
@@ -62,42 +62,39 @@ final class SnapshotListCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    private final NodeArgument node = new NodeArgument();
-    private @Nullable Path directory;
+    private final NodeArgument node =
+            new NodeArgument(syntax, "all that answer", ", or DIR/ for a directory of backups");
+    private final Option<Path> directory = SharedOptions.dataDirectory(syntax);
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "List the snapshots of the nodes, or backups",
-                "Shows the newest snapshot of each running node.",
-                "With --data-dir, it lists and verifies all snapshots of a stopped node.",
-                "With a directory in place of ID, it lists and verifies the backups there.",
-                "LAST-WRITE is the time of the last entry in the snapshot.",
-                "REACHES-BACK-TO is the earliest time for 'raftctl snapshot save --at'.",
-                "CHECKSUM (-o wide) is the file's SHA-256. Snapshots taken at the same"
-                        + " log index are identical on all nodes.",
-                "Exit code 9: a snapshot in DIR is damaged.");
-        node.describe(syntax, "all that answer", ", or DIR/ for a directory of backups");
-        SharedOptions.dataDirectory(syntax).takes(Path.class, value -> directory = value);
-        syntax.examples(
-                "raftctl snapshot list",
-                "raftctl snapshot list backups/",
-                "raftctl snapshot list --node n2 -o json",
-                "raftctl snapshot list --data-dir /var/lib/raftd -o wide");
+    SnapshotListCommand() {
+        super(Effect.READS_CLUSTER, """
+                List the snapshots of the nodes, or backups
+                Shows the newest snapshot of each running node.
+                With --data-dir, it lists and verifies all snapshots of a stopped node.
+                With a directory in place of ID, it lists and verifies the backups there.
+                LAST-WRITE is the time of the last entry in the snapshot.
+                REACHES-BACK-TO is the earliest time for 'raftctl snapshot save --at'.
+                CHECKSUM (-o wide) is the file's SHA-256. Snapshots taken at the same log index are
+                identical on all nodes.
+                Exit code 9: a snapshot in DIR is damaged.
+                $ raftctl snapshot list
+                $ raftctl snapshot list backups/
+                $ raftctl snapshot list --node n2 -o json
+                $ raftctl snapshot list --data-dir /var/lib/raftd -o wide
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         String typed = node.typed();
-        if (directory == null && typed != null && isBackupDirectory(typed)) {
+        if (directory.get() == null && typed != null && isBackupDirectory(typed)) {
             listBackups(globals(), TypedPath.parse(typed, "raftctl"));
-        } else if (directory == null) {
+        } else if (directory.get() == null) {
             listRunning(node.name());
         } else {
             node.checkAbsent("--data-dir");
-            listStopped(directory);
+            listStopped(directory.get());
         }
-        return 0;
     }
 
     /** A bare name is a node, unless a directory of that name holds backups. */

@@ -2,12 +2,13 @@ package io.raftctl.snapshot;
 
 import io.raftctl.backup.RemoteSnapshots;
 import io.raftctl.backup.SnapshotTimeouts;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Flag;
 import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.NodeArgument;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cli.SharedOptions;
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
@@ -20,75 +21,67 @@ import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.text.NameColumn;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 
 /** {@code raftctl snapshot take}: triggers a snapshot on one node or on every cluster member. */
-final class SnapshotTakeCommand extends Verb implements Callable<Integer> {
-    private final NodeArgument node = new NodeArgument();
-    private boolean all;
-    private boolean dryRun;
+final class SnapshotTakeCommand extends Verb {
+    private final NodeArgument node = new NodeArgument(syntax, "the leader");
+    private final Flag all = syntax.flag("--all", "take a snapshot on each member in turn");
+    private final Flag dryRun = SharedOptions.dryRun(syntax);
+    private final SnapshotTimeouts timeouts = new SnapshotTimeouts(syntax);
     private boolean anyNew;
 
-    private final SnapshotTimeouts timeouts = new SnapshotTimeouts();
-
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Take a snapshot on a node now",
-                "FILE is on the node, which replaces it with its next snapshot."
-                        + " For a file to keep, use 'raftctl snapshot save'.",
-                "Waits until the node has a snapshot of all entries that it has applied.",
-                "A node that already has such a snapshot does not take another.",
-                "Exit code 11: with --all, only some of the nodes took a snapshot.");
-        node.describe(syntax, "the leader");
-        syntax.option("--all").about("take a snapshot on each member in turn").flag(on -> all = on);
-        SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
-        timeouts.describe(syntax);
-        syntax.examples(
-                "raftctl snapshot take",
-                "raftctl snapshot take n2",
-                "raftctl snapshot take --all -o jsonl",
-                "raftctl snapshot take --all --dry-run");
+    SnapshotTakeCommand() {
+        super(Effect.ADJUSTS_CLUSTER, """
+                Take a snapshot on a node now
+                FILE is on the node, which replaces it with its next snapshot. For a file to keep,
+                use 'raftctl snapshot save'.
+                Waits until the node has a snapshot of all entries that it has applied.
+                A node that already has such a snapshot does not take another.
+                Exit code 11: with --all, only some of the nodes took a snapshot.
+                $ raftctl snapshot take
+                $ raftctl snapshot take n2
+                $ raftctl snapshot take --all -o jsonl
+                $ raftctl snapshot take --all --dry-run
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         String typed = node.typed();
         if (typed != null && (typed.endsWith(".snap") || typed.contains("/"))) {
             throw Failure.usage("'" + typed + "' names a file, but 'snapshot take' takes a node")
                     .withNext(Step.note("to write a backup:").command("snapshot", "save", typed));
         }
         String name = node.name();
-        if (all) {
+        if (all.isSet()) {
             node.checkAbsent("--all");
         }
         try (ClusterProbe probe = new ClusterProbe(globals())) {
             ClusterView view = probe.view(Inquiry.STATUS);
-            List<NodeView> nodes =
-                    all ? view.members() : List.of(SnapshotNodeSelector.orLeader(view, name));
+            List<NodeView> nodes = all.isSet()
+                    ? view.members()
+                    : List.of(SnapshotNodeSelector.orLeader(view, name));
             if (nodes.isEmpty()) {
                 throw new Failure(
                                 ErrorCode.NO_QUORUM,
                                 Assessment.of(view).reasonTexts().getFirst())
                         .withNext(Step.run("doctor"));
             }
-            if (dryRun) {
+            if (dryRun.isSet()) {
                 plan(nodes);
-                return 0;
+                return;
             }
             Listing<TakenSnapshot> listing = globals().output().listing(TakenSnapshot.SHAPE);
-            if (all) {
+            if (all.isSet()) {
                 listing.reserve("NODE", NameColumn.of(nodes.stream().map(NodeView::name)));
                 takeAll(probe, view, listing);
             } else {
                 take(probe, nodes.getFirst(), listing);
                 end(listing);
             }
-            return 0;
         }
     }
 

@@ -1,9 +1,10 @@
 package io.raftctl.status;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Flag;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.SuggestedCommands;
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.ClusterSummary;
@@ -21,59 +22,50 @@ import io.raftctl.view.NodeView.Progress;
 import io.raftctl.view.Quorum;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Steps;
-
 import java.time.Duration;
-import java.util.concurrent.Callable;
 
 /**
  * {@code raftctl health}: reports whether the cluster is healthy, degraded or unavailable, both as
  * output and as the exit code. It can also act as a Nagios plugin.
  */
-public final class HealthCommand extends Verb implements Callable<Integer> {
+public final class HealthCommand extends Verb {
     private static final int NAGIOS_WARNING = 1;
     private static final int NAGIOS_CRITICAL = 2;
     private static final int NAGIOS_UNKNOWN = 3;
 
-    private final MaxLagOption lagOption = new MaxLagOption();
-    private boolean local;
-    private boolean nagios;
+    private final MaxLagOption lagOption = new MaxLagOption(syntax);
+    private final Flag local = syntax.flag("--local", "check only the node at the first endpoint");
+    private final Flag nagios = syntax.flag("--nagios", """
+            act as a Nagios plugin: print one line with performance data, and exit with 0 (OK), 1
+            (warning), 2 (critical) or 3 (unknown)
+            """);
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Check whether the cluster is healthy",
-                "In a healthy cluster, the leader serves linearizable reads and reaches"
-                        + " every member. No voter lags, and all nodes agree on the data."
-                        + " Every node has enough disk space and memory, and none reports"
-                        + " an alarm.",
-                "",
-                "Exit codes:",
-                "  0  healthy",
-                "  3  no node answers",
-                "  4  unavailable: there is no quorum or no leader, or disks are full",
-                "  5  degraded: the cluster works, but has a problem",
-                "  9  diverged: nodes have conflicting data");
-        lagOption.describe(syntax);
-        syntax.option("--local")
-                .about("check only the node at the first endpoint")
-                .flag(on -> local = on);
-        syntax.option("--nagios")
-                .about("act as a Nagios plugin: print one line with performance data, and exit"
-                        + " with 0 (OK), 1 (warning), 2 (critical) or 3 (unknown)")
-                .flag(on -> nagios = on);
-        syntax.examples(
-                "raftctl health",
-                "raftctl health --max-lag 100 -o json",
-                "raftctl health --local -e 127.0.0.1:7001",
-                "raftctl health --nagios");
+    public HealthCommand() {
+        super(Effect.READS_CLUSTER, """
+                Check whether the cluster is healthy
+                In a healthy cluster, the leader serves linearizable reads and reaches every
+                member. No voter lags, and all nodes agree on the data. Every node has enough disk
+                space and memory, and none reports an alarm.
+
+                Exit codes:
+                  0  healthy
+                  3  no node answers
+                  4  unavailable: there is no quorum or no leader, or disks are full
+                  5  degraded: the cluster works, but has a problem
+                  9  diverged: nodes have conflicting data
+                $ raftctl health
+                $ raftctl health --max-lag 100 -o json
+                $ raftctl health --local -e 127.0.0.1:7001
+                $ raftctl health --nagios
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         long maxLag = lagOption.entries();
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout, maxLag)) {
-            ClusterView view = local
+            ClusterView view = local.isSet()
                     ? ClusterView.ofNode(
                             probe.ask(globals()
                                     .connection()
@@ -82,18 +74,19 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
                                     .toString()),
                             maxLag)
                     : probe.view(Inquiry.HEALTH);
-            if (nagios) {
-                globals().output().print(nagiosLine(view), json -> jsonFields(json, view));
-                return nagiosCode(view);
+            if (nagios.isSet()) {
+                print(nagiosLine(view), json -> jsonFields(json, view));
+                exitWith(nagiosCode(view));
+            } else {
+                print(document(view));
+                exitWith(code(view).exit());
             }
-            globals().output().print(document(view));
-            return code(view).exit();
         } catch (Failure e) {
-            if (!nagios) {
+            if (!nagios.isSet()) {
                 throw e;
             }
             printUnknown(e);
-            return NAGIOS_UNKNOWN;
+            exitWith(NAGIOS_UNKNOWN);
         }
     }
 
@@ -133,22 +126,20 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
     /** Prints a failure to standard output, because Nagios does not read standard error. */
     private void printUnknown(Failure failure) {
         String message = String.valueOf(failure.getMessage());
-        globals()
-                .output()
-                .print(
-                        "RAFTD UNKNOWN - " + message.replace('|', '/'),
-                        json -> json.put("error", failure.code().name())
-                                .put("message", message)
-                                .put(
-                                        "next",
-                                        failure.next().isEmpty()
-                                                ? null
-                                                : String.join("\n", Steps.lines(failure.next())))
-                                .array(
-                                        "steps",
-                                        SuggestedCommands.of(globals()).address(failure.next()),
-                                        StepJson::write)
-                                .put("exitCode", NAGIOS_UNKNOWN));
+        print(
+                "RAFTD UNKNOWN - " + message.replace('|', '/'),
+                json -> json.put("error", failure.code().name())
+                        .put("message", message)
+                        .put(
+                                "next",
+                                failure.next().isEmpty()
+                                        ? null
+                                        : String.join("\n", Steps.lines(failure.next())))
+                        .array(
+                                "steps",
+                                SuggestedCommands.of(globals()).address(failure.next()),
+                                StepJson::write)
+                        .put("exitCode", NAGIOS_UNKNOWN));
     }
 
     private static String nagiosLine(ClusterView view) {

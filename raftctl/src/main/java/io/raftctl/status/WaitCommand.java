@@ -1,9 +1,12 @@
 package io.raftctl.status;
 
 import io.raftctl.cli.Deadline;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Flag;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.SharedOptions;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.CatchUpWatch;
 import io.raftctl.cluster.ClusterProbe;
@@ -18,71 +21,61 @@ import io.raftd.text.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code raftctl wait}: polls the cluster until all given conditions hold or the timeout expires.
  */
-public final class WaitCommand extends Verb implements Callable<Integer> {
+public final class WaitCommand extends Verb {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration MIN_POLL_TIMEOUT = Duration.ofMillis(500);
     private static final Duration MAX_POLL_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration INTERVAL = Duration.ofMillis(150);
 
-    private List<String> texts = List.of();
+    private final Value<List<String>> texts =
+            syntax.text("COND", "one or more of the conditions above").oneOrMore();
+    private final Option<String> node =
+            SharedOptions.node(syntax, "check applied=N on this node instead of the leader");
+    private final Flag all = syntax.flag("--all", "check applied=N on every member");
 
-    private @Nullable String node;
-    private boolean all;
+    public WaitCommand() {
+        super(Effect.READS_CLUSTER, """
+                Wait until a condition is true
+                With several conditions, waits until all are true at the same time. Keeps trying if
+                nodes do not answer. Exits with code 5 when --timeout expires. Without that option,
+                it gives up after 60s in which no member was catching up.
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Wait until a condition is true",
-                "With several conditions, waits until all are true at the same time."
-                        + " Keeps trying if nodes do not answer."
-                        + " Exits with code 5 when --timeout expires. Without that option,"
-                        + " it gives up after 60s in which no member was catching up.",
-                "",
-                "Conditions:",
-                "  leader           a leader is up and confirmed by a quorum",
-                "  healthy          raftctl health finds no problem, apart from warnings",
-                "                   about disk space, memory, TLS, timers or backups",
-                "  voter=ID         the node is a voter",
-                "  member-count=N   the cluster has exactly N members, including learners",
-                "  applied=N        the leader has applied index N (see --node and --all)",
-                "  caught-up=ID     the node has applied the log up to a fixed target: the",
-                "                   leader's commit index at the moment when raftctl first",
-                "                   reaches both the leader and the node.",
-                "                   Later writes do not move the target. The node must also",
-                "                   have stored that much, and keep up with the leader");
-        syntax.parameters("COND", 1)
-                .about("one or more of the conditions above")
-                .takesAll(String.class, values -> texts = values);
-        SharedOptions.node(syntax)
-                .about("check applied=N on this node instead of the leader")
-                .takes(String.class, value -> node = value);
-        syntax.option("--all").about("check applied=N on every member").flag(on -> all = on);
-        syntax.examples(
-                "raftctl wait leader",
-                "raftctl wait healthy member-count=3 --timeout 2m",
-                "raftctl wait caught-up=n2",
-                "raftctl wait applied=120 --all");
+                Conditions:
+                  leader           a leader is up and confirmed by a quorum
+                  healthy          raftctl health finds no problem, apart from warnings
+                                   about disk space, memory, TLS, timers or backups
+                  voter=ID         the node is a voter
+                  member-count=N   the cluster has exactly N members, including learners
+                  applied=N        the leader has applied index N (see --node and --all)
+                  caught-up=ID     the node has applied the log up to a fixed target: the
+                                   leader's commit index at the moment when raftctl first
+                                   reaches both the leader and the node.
+                                   Later writes do not move the target. The node must also
+                                   have stored that much, and keep up with the leader
+                $ raftctl wait leader
+                $ raftctl wait healthy member-count=3 --timeout 2m
+                $ raftctl wait caught-up=n2
+                $ raftctl wait applied=120 --all
+                """);
     }
 
     @Override
-    public Integer call() {
-        if (all && node != null) {
+    protected void run() {
+        if (all.isSet() && node.get() != null) {
             throw Failure.usage("--node cannot be used with --all").withNext("omit one of them");
         }
         List<WaitCondition> conditions = new ArrayList<>();
-        for (String text : texts) {
-            conditions.add(WaitCondition.parse(text, all, node));
+        for (String text : texts.get()) {
+            conditions.add(WaitCondition.parse(text, all.isSet(), node.get()));
         }
-        return await(conditions, globals().timeout(TIMEOUT));
+        await(conditions, globals().timeout(TIMEOUT));
     }
 
-    private int await(List<WaitCondition> conditions, Duration timeout) {
+    private void await(List<WaitCondition> conditions, Duration timeout) {
         Inquiry inquiry = conditions.stream().anyMatch(c -> c.name().equals(WaitCondition.HEALTHY))
                 ? Inquiry.HEALTH.evenIfUnanswered()
                 : Inquiry.STATUS.quick();
@@ -96,7 +89,7 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
                         .filter(condition -> !condition.holds(view))
                         .toList();
                 if (missing.isEmpty()) {
-                    return 0;
+                    return;
                 }
                 if (members.hasAdvanced(view) && !globals().hasTimeout()) {
                     deadline = globals().deadline(timeout);

@@ -1,14 +1,13 @@
 package io.raftctl.tls;
 
 import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Value;
 import io.raftd.protocol.Endpoint;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Phrases;
 import io.raftd.text.TypedText;
 import io.raftd.tls.HostNames;
-
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -22,8 +21,8 @@ final class ExtraHosts {
     private ExtraHosts() {}
 
     /** Declares the option, whose values {@link #parse} takes. */
-    static void describe(Syntax syntax, String about, Consumer<List<String>> setter) {
-        syntax.option("--san").label("HOST,...").about(about).takesAll(String.class, setter);
+    static Value<List<String>> declare(Syntax syntax, String about) {
+        return syntax.text("--san HOST,...", about).repeatable();
     }
 
     /** Parses the values of the option. An empty value stands for no host. */

@@ -1,25 +1,21 @@
 package io.raftctl.tls;
 
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl tls}: groups the subcommands that manage certificates. */
 public final class TlsCommand extends VerbGroup {
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Create and renew certificates",
-                "These verbs work on a directory, DIR. It holds the cluster's certificate"
-                        + " authority (CA), and one directory for each node and client."
-                        + " Give each node only its own directory. Never copy all of DIR to"
-                        + " a node, because DIR holds the CA's private key.");
-        syntax.examples(
-                "raftctl tls init pki n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001",
-                "raftctl tls client pki web --role writer --prefix web/",
-                "raftctl tls show pki");
+    public TlsCommand() {
+        super("""
+                Create and renew certificates
+                These verbs work on a directory, DIR. It holds the cluster's certificate authority
+                (CA), and one directory for each node and client. Give each node only its own
+                directory. Never copy all of DIR to a node, because DIR holds the CA's private key.
+                $ raftctl tls init pki n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001
+                $ raftctl tls client pki web --role writer --prefix web/
+                $ raftctl tls show pki
+                """);
     }
 
     @Override

@@ -1,10 +1,10 @@
 package io.raftctl.tls;
 
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
+import io.raftctl.cli.Value;
 import io.raftd.protocol.Endpoint;
 import io.raftd.text.Phrases;
 import io.raftd.text.ShellWord;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,35 +12,29 @@ import java.util.Map;
 
 /** {@code raftctl tls init}: creates a CA and the first certificates of a cluster. */
 final class TlsInitCommand extends IssuingVerb {
-    private List<String> listed = List.of();
-    private List<String> sans = List.of();
+    private final Value<List<String>> listed = syntax.text(
+                    "ID=HOST:PORT,...", "the nodes, as in raftd --bootstrap")
+            .oneOrMore();
+    private final Value<List<String>> sans = ExtraHosts.declare(syntax, """
+            further names or IP addresses at which clients reach the nodes, such as that of a load
+            balancer
+            """);
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Create a CA and the certificates of a cluster",
-                "Writes one directory for each node, and DIR/admin for the first"
-                        + " administrator. Prints the commands that copy the files, and the next"
-                        + " steps for a new cluster and for one that is already running."
-                        + " Works offline.");
-        describeDirectory(syntax, "the directory to create");
-        syntax.parameters("ID=HOST:PORT,...", 1)
-                .about("the nodes, as in raftd --bootstrap")
-                .takesAll(String.class, words -> listed = words);
-        ExtraHosts.describe(
-                syntax,
-                "further names or IP addresses at which clients reach the nodes, such as that of"
-                        + " a load balancer",
-                values -> sans = values);
-        syntax.examples(
-                "raftctl tls init pki n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001",
-                "raftctl tls init pki n1=db1:7001,n2=db2:7001,n3=db3:7001 --san db.example.com");
+    TlsInitCommand() {
+        super(Effect.ADJUSTS_LOCAL, "the directory to create", """
+                Create a CA and the certificates of a cluster
+                Writes one directory for each node, and DIR/admin for the first
+                administrator. Prints the commands that copy the files, and the next steps for a new
+                cluster and for one that is already running. Works offline.
+                $ raftctl tls init pki n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001
+                $ raftctl tls init pki n1=db1:7001,n2=db2:7001,n3=db3:7001 --san db.example.com
+                """);
     }
 
     @Override
     IssueReport run(CaDirectory ca) throws IOException {
-        Map<String, Endpoint> nodes = NodeAddresses.parse(String.join(" ", listed));
-        List<String> extraHosts = ExtraHosts.parse(sans);
+        Map<String, Endpoint> nodes = NodeAddresses.parse(String.join(" ", listed.get()));
+        List<String> extraHosts = ExtraHosts.parse(sans.get());
         ca.create(nodes, extraHosts);
         List<String> next = new ArrayList<>();
         String seeds = "--bootstrap " + NodeAddresses.format(nodes, ",");

@@ -1,11 +1,12 @@
 package io.raftctl.tls;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Flag;
+import io.raftctl.cli.Value;
 import io.raftd.protocol.Endpoint;
 import io.raftd.tls.CertificateClaims;
 import io.raftd.tls.HostNames;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,37 +14,30 @@ import java.util.Map;
 
 /** {@code raftctl tls node}: issues the certificate of one more node. */
 final class TlsNodeCommand extends IssuingVerb {
-    private String listed = "";
-    private List<String> sans = List.of();
-    private boolean overwrite;
+    private final Value<String> listed =
+            syntax.text("ID=HOST:PORT", "the node's id and address").required();
+    private final Value<List<String>> sans = ExtraHosts.declare(syntax, """
+            further names or IP addresses at which clients reach the node, or '' for none (default:
+            those that it has, or that all other nodes share)
+            """);
+    private final Flag overwrite = syntax.flag("--overwrite", """
+            replace DIR/ID. Use this option when a node's address or names change
+            """);
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Create the certificate of one more node",
-                "Writes DIR/ID. The other nodes accept the certificate only for this" + " id.");
-        describeDirectory(syntax, "the directory of the CA");
-        syntax.parameter("ID=HOST:PORT")
-                .about("the node's id and address")
-                .takes(String.class, text -> listed = text);
-        ExtraHosts.describe(
-                syntax,
-                "further names or IP addresses at which clients reach the node, or '' for none"
-                        + " (default: those that it has, or that all other nodes share)",
-                values -> sans = values);
-        syntax.option("--overwrite")
-                .about("replace DIR/ID. Use this option when a node's address or names change")
-                .flag(on -> overwrite = on);
-        syntax.examples(
-                "raftctl tls node pki n4=10.0.0.4:7001",
-                "raftctl tls node pki n1=10.0.0.1:7001 --san db.example.com --overwrite");
+    TlsNodeCommand() {
+        super(Effect.ADJUSTS_LOCAL, "the directory of the CA", """
+                Create the certificate of one more node
+                Writes DIR/ID. The other nodes accept the certificate only for this id.
+                $ raftctl tls node pki n4=10.0.0.4:7001
+                $ raftctl tls node pki n1=10.0.0.1:7001 --san db.example.com --overwrite
+                """);
     }
 
     @Override
     IssueReport run(CaDirectory ca) throws IOException {
-        Map<String, Endpoint> added = NodeAddresses.parse(listed);
+        Map<String, Endpoint> added = NodeAddresses.parse(listed.get());
         if (added.size() > 1) {
-            throw Failure.usage("'" + listed + "' names several nodes")
+            throw Failure.usage("'" + listed.get() + "' names several nodes")
                     .withNext("run this command once for each node");
         }
         String id = added.keySet().iterator().next();
@@ -51,15 +45,16 @@ final class TlsNodeCommand extends IssuingVerb {
         Map<String, Endpoint> nodes = ca.nodes();
         String seeds = "--join " + NodeAddresses.endpoints(nodes);
         Endpoint before = nodes.put(id, address);
-        List<String> extraHosts = sans.isEmpty() ? ca.inheritedHosts(id) : ExtraHosts.parse(sans);
+        List<String> extraHosts =
+                sans.get().isEmpty() ? ca.inheritedHosts(id) : ExtraHosts.parse(sans.get());
         CertificateClaims claims = CaDirectory.nodeClaims(id, address, extraHosts);
         if (address.equals(before)
                 && ca.has(id)
-                && !overwrite
-                && (sans.isEmpty() || haveSameHosts(claims, ca.claims(id)))) {
+                && !overwrite.isSet()
+                && (sans.get().isEmpty() || haveSameHosts(claims, ca.claims(id)))) {
             return IssueReport.UNCHANGED;
         }
-        ca.add(id, claims, overwrite);
+        ca.add(id, claims, overwrite.isSet());
         ca.writeNodes(nodes);
         String message = "Created " + ca.holder(id) + " for the node at " + address
                 + ExtraHosts.mention(extraHosts);

@@ -1,10 +1,11 @@
 package io.raftctl.tls;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Flag;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Machine;
 import io.raftctl.cli.SharedOptions;
-import io.raftctl.cli.Syntax;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.view.ClusterView;
@@ -17,7 +18,6 @@ import io.raftd.protocol.wire.Status;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsFiles;
-
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -31,29 +31,25 @@ import java.util.Map;
  * asks the members whether they use the files from the previous step.
  */
 final class TlsRotateCaCommand extends IssuingVerb {
-    private boolean force;
-    private boolean dryRun;
+    private final Flag force = syntax.flag("--force", "skip all checks of the members");
+    private final Flag dryRun = SharedOptions.dryRun(syntax);
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Replace the CA in three steps",
-                "Step 1 adds a new CA, step 2 renews all certificates with it, and step 3"
-                        + " removes the old CA. After each step, copy the files to all"
-                        + " nodes and clients, and run this command again. If a member does"
-                        + " not yet use the files from the previous step, the command exits"
-                        + " with code 6. The command cannot check whether the clients have the"
-                        + " new files.");
-        describeDirectory(syntax, "the directory of the CA");
-        syntax.option("--force").about("skip all checks of the members").flag(on -> force = on);
-        SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
-        syntax.examples("raftctl tls rotate-ca pki");
+    TlsRotateCaCommand() {
+        super(Effect.CHANGES_LOCAL, "the directory of the CA", """
+                Replace the CA in three steps
+                Step 1 adds a new CA, step 2 renews all certificates with it, and step 3 removes the
+                old CA. After each step, copy the files to all nodes and clients, and run this
+                command again. If a member does not yet use the files from the previous step, the
+                command exits with code 6. The command cannot check whether the clients have the new
+                files.
+                $ raftctl tls rotate-ca pki
+                """);
     }
 
     @Override
     IssueReport run(CaDirectory ca) throws IOException {
         int step = ca.nextRotationStep();
-        List<String> lagging = step == 1 || force ? List.of() : laggingMembers(ca, step);
+        List<String> lagging = step == 1 || force.isSet() ? List.of() : laggingMembers(ca, step);
         if (!lagging.isEmpty()) {
             throw new Failure(ErrorCode.REFUSED, "not every node has completed step " + (step - 1))
                     .unchanged()
@@ -68,7 +64,7 @@ final class TlsRotateCaCommand extends IssuingVerb {
             case 2 -> "the new CA has signed all certificates";
             default -> "the files trust only the new CA";
         };
-        if (dryRun) {
+        if (dryRun.isSet()) {
             return IssueReport.ofPlan("Would take step " + step + " of 3, after which " + state);
         }
         switch (step) {
@@ -134,7 +130,7 @@ final class TlsRotateCaCommand extends IssuingVerb {
         ClientOptions options = new ClientOptions(
                 endpoints,
                 timeout,
-                globals().connection().dialTimeout(),
+                globals().dialTimeout(),
                 credentials,
                 globals().connection().login().get());
         try (ClusterProbe probe =

@@ -1,8 +1,9 @@
 package io.raftctl.tls;
 
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.Endpoint;
@@ -12,7 +13,6 @@ import io.raftd.tls.CertificateProbe;
 import io.raftd.tls.Pem;
 import io.raftd.tls.TlsException;
 import io.raftd.tls.TlsFiles;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -22,49 +22,47 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-
 import javax.net.ssl.SSLException;
 
 /**
  * {@code raftctl tls show}: lists certificates. It reads them from a directory, a file or a running
  * node.
  */
-final class TlsShowCommand extends Verb implements Callable<Integer> {
-    private String source = "";
+final class TlsShowCommand extends Verb {
+    private final Value<String> source = syntax.text(
+                    "DIR|FILE|HOST:PORT", "a directory, a PEM file, or a running node")
+            .required();
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Show names, roles and expiry of certificates",
-                "Does not verify the certificates, so you can also inspect a certificate"
-                        + " that a node refuses. The role is shown as '-' if raftctl tls did not"
-                        + " issue the certificate. -o wide adds the subject.");
-        syntax.parameter("DIR|FILE|HOST:PORT")
-                .about("a directory, a PEM file, or a running node")
-                .takes(String.class, text -> source = text);
-        syntax.examples("raftctl tls show pki", "raftctl tls show 10.0.0.1:7001");
+    TlsShowCommand() {
+        super(Effect.READS_LOCAL, """
+                Show names, roles and expiry of certificates
+                Does not verify the certificates, so you can also inspect a certificate that a node
+                refuses. The role is shown as '-' if raftctl tls did not issue the certificate. -o
+                wide adds the subject.
+                $ raftctl tls show pki
+                $ raftctl tls show 10.0.0.1:7001
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         try {
-            globals().output().print(CertificateTable.of(certificates(), Instant.now()));
-            return 0;
+            print(CertificateTable.of(certificates(), Instant.now()));
+            return;
         } catch (TlsException e) {
             Advice advice = e.advice();
             throw new Failure(ErrorCode.DENIED, advice.problem()).withNext(advice.steps());
         } catch (IOException e) {
             throw new Failure(
                             ErrorCode.FAILED,
-                            "cannot read " + source + ": " + FileProblem.reason(e))
+                            "cannot read " + source.get() + ": " + FileProblem.reason(e))
                     .withNext("check the path and its owner");
         }
     }
 
     private List<X509Certificate> certificates() throws IOException {
-        Path path = Path.of(source);
-        if (source.equals("-")) {
+        Path path = Path.of(source.get());
+        if (source.get().equals("-")) {
             return Pem.read(globals().console().in(), "standard input").certificates();
         }
         if (Files.isDirectory(path)) {
@@ -73,10 +71,10 @@ final class TlsShowCommand extends Verb implements Callable<Integer> {
         if (!Files.notExists(path)) {
             return Pem.read(path).certificates();
         }
-        if (source.contains(":")) {
-            return ofNode(Endpoint.parse(source));
+        if (source.get().contains(":")) {
+            return ofNode(Endpoint.parse(source.get()));
         }
-        throw new Failure(ErrorCode.NOT_FOUND, source + " does not exist")
+        throw new Failure(ErrorCode.NOT_FOUND, source.get() + " does not exist")
                 .withNext("name a directory, a PEM file or HOST:PORT");
     }
 

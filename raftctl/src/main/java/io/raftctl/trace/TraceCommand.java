@@ -1,11 +1,9 @@
 package io.raftctl.trace;
 
-import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.TraceRead;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,10 +11,12 @@ import org.jspecify.annotations.Nullable;
  * write took.
  */
 public final class TraceCommand extends VerbGroup {
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about("Show how long each step of a write takes");
-        syntax.examples("raftctl trace put greeting hello", "raftctl trace show");
+    public TraceCommand() {
+        super("""
+                Show how long each step of a write takes
+                $ raftctl trace put greeting hello
+                $ raftctl trace show
+                """);
     }
 
     @Override

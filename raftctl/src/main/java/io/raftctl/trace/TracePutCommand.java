@@ -1,7 +1,8 @@
 package io.raftctl.trace;
 
 import io.raftctl.cli.Deadline;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Effect;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.kv.KeyValueArguments;
 import io.raftctl.kv.KvCommand;
@@ -12,50 +13,40 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.WriteTrace;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@code raftctl trace put}, which writes one key and shows how long each step of that
  * write took.
  */
-final class TracePutCommand extends Verb implements Callable<Integer> {
+final class TracePutCommand extends Verb {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
-    private final KeyValueArguments arguments = new KeyValueArguments();
-    private Duration wait = Duration.ofSeconds(1);
+    private final KeyValueArguments arguments = new KeyValueArguments(syntax);
+    private final Value<Duration> wait =
+            syntax.duration("--wait DURATION", """
+            how long to wait for the slower members after a quorum has the write (default: 1s)
+            """).orElse(Duration.ofSeconds(1));
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Set a key and show the time of each step",
-                "This is a real write, like 'kv put'. The timeline starts when the leader"
-                        + " receives the write, and shows the steps of every member.");
-        arguments.describe(syntax);
-        syntax.option("--wait")
-                .label("DURATION")
-                .about("how long to wait for the slower members after a quorum has the write"
-                        + " (default: 1s)")
-                .takes(Duration.class, value -> wait = value);
-        globals().fence().describe(syntax);
-        syntax.examples(
-                "raftctl trace put greeting hello",
-                "raftctl trace put greeting hello --wait 5s -o json");
+    TracePutCommand() {
+        super(Effect.PUTS_KEY, """
+                Set a key and show the time of each step
+                This is a real write, like 'kv put'. The timeline starts when the leader receives
+                the write, and shows the steps of every member.
+                $ raftctl trace put greeting hello
+                $ raftctl trace put greeting hello --wait 5s -o json
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         Request.Builder put = Request.newBuilder()
                 .setTrace(true)
                 .setPut(Put.newBuilder().setKey(arguments.key()));
-        try (ClusterClient client = globals().clients().create()) {
-            Outcome outcome = client.call(put.build(), arguments.value(globals()));
-            long revision = KvCommand.written(globals(), outcome).getRevision();
-            globals()
-                    .output()
-                    .print(new TraceDocument(revision, fetch(client, outcome.response())));
-            return 0;
-        }
+        ClusterClient client = client();
+        Outcome outcome = client.call(put.build(), arguments.value(globals()));
+        long revision = KvCommand.written(globals(), outcome).getRevision();
+        print(new TraceDocument(revision, fetch(client, outcome.response())));
     }
 
     /**
@@ -65,7 +56,7 @@ final class TracePutCommand extends Verb implements Callable<Integer> {
     private @Nullable WriteTrace fetch(ClusterClient client, Response written) {
         WriteTrace position = written.getTraced();
         WriteTrace trace = null;
-        Deadline deadline = Deadline.after(wait);
+        Deadline deadline = Deadline.after(wait.get());
         while (true) {
             Outcome outcome =
                     client.ask(position.getLeader(), TraceCommand.query(position.getIndex()));

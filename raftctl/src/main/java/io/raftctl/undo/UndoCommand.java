@@ -6,13 +6,16 @@ import io.raftctl.backup.SizeChange;
 import io.raftctl.backup.StateSpace;
 import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.CodedException;
+import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Flag;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.SuggestedCommands;
-import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
@@ -32,85 +35,70 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl undo}: reverses what some log entries did to the keys. */
-public final class UndoCommand extends Verb implements Callable<Integer> {
-    private @Nullable String bare;
-    private @Nullable String entries;
-    private @Nullable String revisions;
-    private String prefix = "";
-    private List<String> by = List.of();
-    private boolean dryRun;
+public final class UndoCommand extends Verb {
+    private final Option<String> bare =
+            syntax.text("INDEX", "short for --index; scripts should write the option");
+    private final Option<String> entries =
+            syntax.text("--index INDEX", "index of the entry, or FROM..TO for several");
+    private final Option<String> revisions = syntax.text("--revision REVISION", """
+            instead of an index, a revision from kv put or kv history, or FROM..TO; kv incr prints a
+            value, not a revision
+            """);
+    private final Value<String> prefix =
+            syntax.text("--prefix PREFIX", """
+            reverse only the changes of the keys with this prefix
+            """).narrowing().orElse("");
+    private final Value<List<String>> by =
+            syntax.text("--by NAME", """
+            reverse only the entries of this caller, or of this session
+            """).narrowing().repeatable();
+    private final Flag dryRun = SharedOptions.dryRun(syntax);
 
-    @Override
-    public void describe(Syntax syntax) {
-        syntax.about(
-                "Reverse a wrong write, and keep the later ones",
-                "Shows what the entries did, asks for confirmation, and writes each key back as it"
-                        + " was. This works for puts, deletes, transactions, and the entry that"
-                        + " commits a restore. 'raftctl log show' finds the entries.",
-                "A key that was written since stays, also if that happens during the undo. An"
-                        + " expiring key comes back with the time that it has left. A lock"
-                        + " never does.",
-                "Up to 128 keys change atomically, but Kubernetes' objects one by one.",
-                "If the command stops partway, run it again.",
-                "If the history no longer has the change, or a key's lease has ended, raftctl"
-                        + " replays the log, which takes as much memory as a node's state.",
-                "Exit code 6: later writes leave nothing to undo, or --yes came with a bare"
-                        + " INDEX that is also another write's revision.",
-                "Exit code 7: no node reaches back to the entries.",
-                "Exit code 11: only some of the keys were written back.");
-        syntax.optionalParameter("INDEX")
-                .about("short for --index; scripts should write the option")
-                .takes(String.class, value -> bare = value);
-        syntax.option("--index")
-                .label("INDEX")
-                .about("index of the entry, or FROM..TO for several")
-                .takes(String.class, value -> entries = value);
-        syntax.option("--revision")
-                .label("REVISION")
-                .about("instead of an index, a revision from kv put or kv history, or FROM..TO;"
-                        + " kv incr prints a value, not a revision")
-                .takes(String.class, value -> revisions = value);
-        syntax.option("--prefix")
-                .label("PREFIX")
-                .about("reverse only the changes of the keys with this prefix")
-                .takes(String.class, value -> prefix = value);
-        syntax.option("--by")
-                .label("NAME")
-                .about("reverse only the entries of this caller, or of this session")
-                .takesAll(String.class, names -> by = names);
-        SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
-        globals().fence().describe(syntax);
-        syntax.examples(
-                "raftctl undo --index 8214",
-                "raftctl undo --revision 7730",
-                "raftctl undo --index 8214..9000 --by web --prefix app/",
-                "raftctl undo --index 8214 --dry-run -o wide");
+    public UndoCommand() {
+        super(Effect.CHANGES_KEYS, """
+                Reverse a wrong write, and keep the later ones
+                Shows what the entries did, asks for confirmation, and writes each key back as it
+                was. This works for puts, deletes, transactions, and the entry that commits a
+                restore. 'raftctl log show' finds the entries.
+                A key that was written since stays, also if that happens during the undo. An
+                expiring key comes back with the time that it has left. A lock never does.
+                Up to 128 keys change atomically, but Kubernetes' objects one by one.
+                If the command stops partway, run it again.
+                If the history no longer has the change, or a key's lease has ended, raftctl replays
+                the log, which takes as much memory as a node's state.
+                Exit code 6: later writes leave nothing to undo, or --yes came with a bare INDEX
+                that is also another write's revision.
+                Exit code 7: no node reaches back to the entries.
+                Exit code 11: only some of the keys were written back.
+                $ raftctl undo --index 8214
+                $ raftctl undo --revision 7730
+                $ raftctl undo --index 8214..9000 --by web --prefix app/
+                $ raftctl undo --index 8214 --dry-run -o wide
+                """);
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         IndexRange given = given();
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         try (ClusterProbe probe =
                 new ClusterProbe(globals().machine(), globals().clients().forBulk(), timeout)) {
-            KeyRange keys = KeyRange.prefix(prefix.getBytes(StandardCharsets.UTF_8));
+            KeyRange keys = KeyRange.prefix(prefix.get().getBytes(StandardCharsets.UTF_8));
 
             ClusterView view = probe.view(Inquiry.STATUS);
-            if (bare != null) {
+            if (bare.get() != null) {
                 checkUnambiguous(probe, given);
             }
-            IndexRange range = revisions == null ? given : entriesOf(probe, given);
-            Undo undo = new Undo(globals(), probe, range, by, keys);
+            IndexRange range = revisions.get() == null ? given : entriesOf(probe, given);
+            Undo undo = new Undo(globals(), probe, range, by.get(), keys);
             UndoPlan plan = undo.plan();
             UndoReport report = new UndoReport(
                     undo.mistake(),
-                    revisions == null ? null : given,
+                    revisions.get() == null ? null : given,
                     plan,
                     ClusterLog.nowMs(view),
                     globals().format() == OutputFormat.WIDE);
@@ -118,14 +106,15 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
                 undo.checkComplete();
                 if (!plan.leftOut(Reversal.Obstacle.WRITTEN_SINCE).isEmpty()
                         && !undo.hasRunBefore()) {
-                    throw report.blocked(prefix);
+                    throw report.blocked(prefix.get());
                 }
                 report.lines().forEach(globals()::say);
-                globals().output().print("unchanged", members(report, undo, false, List.of()));
-                return 0;
+                print("unchanged", members(report, undo, false, List.of()));
+                return;
             }
             ChangePlan change = new ChangePlan(report.question(), report.lines());
-            if (change.confirmOrPrint(globals(), dryRun, members(report, undo, true, List.of()))) {
+            if (change.confirmOrPrint(
+                    globals(), dryRun.isSet(), members(report, undo, true, List.of()))) {
                 if (globals().confirmation().isGiven() && !globals().format().isJson()) {
                     report.changes().forEach(globals()::say);
                 }
@@ -137,15 +126,16 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
                 plan.reversed().forEach(reversal -> reversal.addTo(size));
                 StateSpace.of(Store.of(probe.client())).report(globals(), size.bytes());
             }
-            return 0;
+            return;
         } catch (OutOfMemoryError e) {
             throw MemoryException.heapIsFull();
         }
     }
 
     private IndexRange given() {
-        List<String> named =
-                Stream.of(bare, entries, revisions).filter(Objects::nonNull).toList();
+        List<String> named = Stream.of(bare.get(), entries.get(), revisions.get())
+                .filter(Objects::nonNull)
+                .toList();
         if (named.isEmpty()) {
             throw Failure.usage("--index or --revision is missing")
                     .withNext(Step.of("find the entry:").command("log", "show", "--since", "15m"));
@@ -154,9 +144,9 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
             throw Failure.usage("only one of INDEX, --index and --revision can be given")
                     .withNext("omit the others");
         }
-        return revisions == null
+        return revisions.get() == null
                 ? IndexRange.parse(named.getFirst())
-                : IndexRange.parseRevisions(revisions);
+                : IndexRange.parseRevisions(revisions.get());
     }
 
     private IndexRange entriesOf(ClusterProbe probe, IndexRange given) {
@@ -217,16 +207,16 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
             lines.add("  to reverse " + (report.isRepetition() ? "only this run" : "this") + ": "
                     + SuggestedCommands.of(globals()).address(Step.run(inverse)));
         }
-        globals()
-                .output()
-                .print(Document.lines(lines, members(report, undo, undo.reversed() > 0, inverse)));
+        print(Document.lines(lines, members(report, undo, undo.reversed() > 0, inverse)));
     }
 
     private Consumer<Json> members(
             UndoReport report, Undo undo, boolean changes, List<String> inverse) {
         return json -> {
             report.json(json);
-            json.change(dryRun, changes).put("writes", undo.writes()).strings("inverse", inverse);
+            json.change(dryRun.isSet(), changes)
+                    .put("writes", undo.writes())
+                    .strings("inverse", inverse);
         };
     }
 }

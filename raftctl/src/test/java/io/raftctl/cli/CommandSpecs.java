@@ -4,7 +4,6 @@ import io.raftctl.cluster.WaitCondition;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -24,7 +23,7 @@ public final class CommandSpecs {
     /** Returns the verbs that may change something, by their words, such as {@code kv put}. */
     public static Map<String, CommandSpec> changing() {
         Map<String, CommandSpec> verbs = runnable();
-        verbs.values().removeIf(spec -> !EmptyValues.changes(spec));
+        verbs.values().removeIf(spec -> !effect(spec).changes());
         return verbs;
     }
 
@@ -35,8 +34,12 @@ public final class CommandSpecs {
         return verbs;
     }
 
+    public static Effect effect(CommandSpec spec) {
+        return Verb.of(spec).effect();
+    }
+
     private static void addRunnable(CommandSpec spec, Map<String, CommandSpec> verbs) {
-        if (spec.userObject() instanceof Callable) {
+        if (effect(spec) != Effect.NONE) {
             verbs.put(spec.qualifiedName().substring("raftctl ".length()), spec);
         }
         spec.subcommands().values().forEach(below -> addRunnable(below.getCommandSpec(), verbs));

@@ -62,8 +62,19 @@ class GuessesTest {
     }
 
     @Test
-    void harmlessVerbsExist() {
-        assertThat(CommandSpecs.changing().keySet()).containsAll(Guesses.HARMLESS);
+    void verbsThatAskDeclareThatTheyTakeSomethingAway() {
+        CommandSpecs.runnable().forEach((name, verb) -> {
+            Effect effect = CommandSpecs.effect(verb);
+            assertThat(effect.takesAway() || !name.matches(TAKING)).as(name).isTrue();
+            assertThat(effect.changes() || verb.findOption("--dry-run") == null)
+                    .as(name)
+                    .isTrue();
+            assertThat(effect.contactsCluster()
+                            || CommandSpecs.isLocal(name)
+                            || name.matches("shell|snapshot (inspect|verify)"))
+                    .as(name)
+                    .isTrue();
+        });
     }
 
     /** {@link Cli} checks that each suggestion parses. */

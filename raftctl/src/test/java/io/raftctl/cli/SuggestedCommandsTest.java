@@ -2,6 +2,7 @@ package io.raftctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftctl.Raftctl;
 import io.raftd.text.Step;
 import io.raftd.text.WireText;
 import java.util.List;
@@ -13,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SuggestedCommandsTest {
 
     private final SuggestedCommands commands =
-            new SuggestedCommands("a:1", List.of("--tls", "p$1"));
+            new SuggestedCommands(new Raftctl(), "a:1", List.of("--tls", "p$1"));
 
     private String address(String line) {
         return commands.address(WireText.advice("a; next: " + line).steps().get(0))

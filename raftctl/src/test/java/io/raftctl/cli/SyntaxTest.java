@@ -4,57 +4,60 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 
 /** Tests that options and parameters declared with {@link Syntax} are parsed as declared. */
 class SyntaxTest {
-    private final List<Object> received = new ArrayList<>();
+    private final Syntax syntax = new Syntax();
 
-    private static CommandLine line(Consumer<Syntax> description) {
-        Verb verb = new Verb() {
-            @Override
-            public void describe(Syntax syntax) {
-                description.accept(syntax);
-            }
-        };
-        return new CommandLine(Syntax.of(verb)).setCommandName("verb");
+    private CommandLine line() {
+        CommandSpec spec = CommandSpec.create();
+        syntax.addTo(spec);
+        return new CommandLine(spec).setCommandName("verb");
     }
 
     @Test
     void setsFlagOnlyWhenGiven() {
-        Consumer<Syntax> flag = syntax -> syntax.option("-q", "--quiet").flag(received::add);
-
-        line(flag).parseArgs();
-        assertThat(received).isEmpty();
-        line(flag).parseArgs("-q");
-        assertThat(received).containsExactly(true);
+        Flag quiet = syntax.flag("-q --quiet", "");
+        line().parseArgs();
+        assertThat(quiet.isSet()).isFalse();
+        line().parseArgs("-q");
+        assertThat(quiet.isSet()).isTrue();
     }
 
     @Test
     void convertsValueToDeclaredType() {
-        line(syntax -> {
-                    syntax.option("--limit").takes(Long.class, received::add);
-                    syntax.option("--file").takes(Path.class, received::add);
-                    syntax.option("--word").takes(String.class, String::strip, received::add);
-                })
-                .parseArgs("--limit", "7", "--file=a/b", "--word", " w ");
+        Option<Long> limit = syntax.number("--limit N", "");
+        Option<Path> file = syntax.path("--file FILE", "");
+        Option<String> word = syntax.option("--word W", String.class, String::strip, "");
+        line().parseArgs("--limit", "7", "--file=a/b", "--word", " w ");
+        assertThat(limit.get()).isEqualTo(7L);
+        assertThat(file.get()).isEqualTo(Path.of("a/b"));
+        assertThat(word.get()).isEqualTo("w");
+    }
 
-        assertThat(received).containsExactly(7L, Path.of("a/b"), "w");
+    @Test
+    void typedValueOverridesDefaultAndInheritedValue() {
+        Value<Integer> trials = syntax.integer("--trials N", "").orElse(5);
+        Option<String> user = syntax.text("--user NAME", "");
+        user.inherit("outer");
+        line().parseArgs();
+        assertThat(trials.get()).isEqualTo(5);
+        assertThat(user.get()).isEqualTo("outer");
+        line().parseArgs("--trials", "0", "--user", "");
+        assertThat(trials.get()).isZero();
+        assertThat(user.get()).isEmpty();
     }
 
     @Test
     void showsErrorFromCustomParser() {
-        CommandLine line = line(syntax -> syntax.option("--word")
-                .label("W")
-                .takes(String.class, this::refuse, received::add));
-
-        assertThatThrownBy(() -> line.parseArgs("--word", "w"))
+        syntax.option("--word W", String.class, this::refuse, "");
+        assertThatThrownBy(() -> line().parseArgs("--word", "w"))
                 .isInstanceOf(ParameterException.class)
                 .hasMessage("Invalid value for option '--word': 'w' will not do");
     }
@@ -65,81 +68,76 @@ class SyntaxTest {
 
     @Test
     void assignsParametersInDeclarationOrder() {
-        Consumer<Syntax> description = syntax -> {
-            syntax.parameter("A").takes(String.class, received::add);
-            syntax.optionalParameter("B").takes(String.class, received::add);
-            syntax.parameters("C", 0).takesAll(String.class, received::add);
-        };
-
-        line(description).parseArgs("a", "b", "c", "d");
-        assertThat(received).startsWith("a", "b").endsWith(List.of("c", "d"));
-        line(description).parseArgs("a");
-        assertThatThrownBy(() -> line(description).parseArgs())
-                .hasMessage("Missing required parameter: 'A'");
+        Value<String> a = syntax.text("A", "").required();
+        Option<String> b = syntax.text("B", "");
+        Value<List<String>> c = syntax.text("C", "").repeatable();
+        line().parseArgs("a");
+        assertThat(b.get()).isNull();
+        assertThat(c.get()).isEmpty();
+        line().parseArgs("a", "b", "c", "d");
+        assertThat(a.get()).isEqualTo("a");
+        assertThat(b.get()).isEqualTo("b");
+        assertThat(c.get()).containsExactly("c", "d");
+        assertThatThrownBy(line()::parseArgs).hasMessage("Missing required parameter: 'A'");
     }
 
     @Test
     void enforcesMinimumNumberOfParameters() {
-        CommandLine line =
-                line(syntax -> syntax.parameters("C", 1).takesAll(String.class, received::add));
-
-        assertThatThrownBy(line::parseArgs).hasMessageContaining("Missing required parameter");
+        syntax.text("C", "").oneOrMore();
+        assertThatThrownBy(line()::parseArgs).hasMessageContaining("Missing required parameter");
     }
 
     @Test
     void collectsAllValuesOfRepeatedOption() {
-        line(syntax -> syntax.option("--type").split(",").takesAll(String.class, received::add))
-                .parseArgs("--type", "a,b", "--type", "c");
-
-        assertThat(received).endsWith(List.of("a", "b", "c"));
+        Value<List<String>> types = syntax.text("--type T", "").commaSeparated().repeatable();
+        line().parseArgs("--type", "a,b", "--type", "c");
+        assertThat(types.get()).containsExactly("a", "b", "c");
     }
 
     @Test
     void rejectsMissingRequiredOption() {
-        CommandLine line = line(syntax -> syntax.option("--plan")
-                .label("PLAN")
-                .required()
-                .takes(String.class, received::add));
-
-        assertThatThrownBy(line::parseArgs).hasMessage("Missing required option: '--plan=PLAN'");
+        syntax.text("--plan PLAN", "").required();
+        assertThatThrownBy(line()::parseArgs).hasMessage("Missing required option: '--plan=PLAN'");
     }
 
     @Test
     void requiresExactlyOneOptionOfGroup() {
-        Consumer<Syntax> description = syntax -> syntax.oneOf(
-                "Either%n",
-                either -> {
-                    either.option("--a").flag(received::add);
-                    either.option("--b").flag(received::add);
-                });
-
-        line(description).parseArgs("--b");
-        assertThat(received).containsExactly(true);
-        assertThatThrownBy(() -> line(description).parseArgs("--a", "--b"))
+        Syntax either = syntax.oneOf("Either");
+        Flag a = either.flag("--a", "");
+        Flag b = either.flag("--b", "");
+        line().parseArgs("--b");
+        assertThat(List.of(a.isSet(), b.isSet())).containsExactly(false, true);
+        assertThatThrownBy(() -> line().parseArgs("--a", "--b"))
                 .hasMessageContaining("mutually exclusive");
-        assertThatThrownBy(() -> line(description).parseArgs())
-                .hasMessageContaining("Missing required argument");
+        assertThatThrownBy(line()::parseArgs).hasMessageContaining("Missing required argument");
     }
 
     @Test
     void subcommandAcceptsInheritedOption() {
-        CommandLine line = line(syntax -> syntax.option("--deep").inherited().flag(received::add));
-        line.addSubcommand("below", line(syntax -> syntax.about("Below.")).setCommandName("below"));
-
-        line.parseArgs("below", "--deep");
-        assertThat(received).containsExactly(true);
+        Flag deep = syntax.flag("--deep", "").inherited();
+        line().addSubcommand("below", CommandSpec.create()).parseArgs("below", "--deep");
+        assertThat(deep.isSet()).isTrue();
     }
 
     @Test
-    void helpEndsWithExamples() {
-        CommandLine verb = line(syntax -> {
-            syntax.about("Does it.", "And well.");
-            syntax.examples("verb it", "verb that");
-        });
-        line(syntax -> {}).addSubcommand("verb", verb);
-
-        assertThat(HelpText.of(verb.getCommandSpec()))
-                .contains("Does it\n\nAnd well.\n")
+    void helpJoinsTheLinesOfAParagraphAndEndsWithExamples() {
+        Verb verb = new Verb(Effect.READS_LOCAL, """
+                Does it
+                And does
+                it well.
+                Twice.
+                $ verb it
+                $ verb that
+                """) {
+            @Override
+            protected void run() {
+                throw new AssertionError("only the help is wanted");
+            }
+        };
+        CommandSpec spec = verb.toSpec();
+        line().addSubcommand("verb", spec);
+        assertThat(HelpText.of(spec))
+                .contains("Does it\n\nAnd does it well.\nTwice.\n")
                 .endsWith("\nExamples:\n  verb it\n  verb that\n");
     }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.Raftctl;
 import io.raftctl.cli.CommandSpecs;
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.dashboard.RecordedStatus;
@@ -263,7 +264,7 @@ final class FactsFixture {
     List<Finding> findings() {
         List<Finding> findings = Diagnosis.of(facts()).findings();
         for (Finding finding : findings) {
-            String command = new SuggestedCommands(null, List.of())
+            String command = new SuggestedCommands(new Raftctl(), null, List.of())
                     .address(finding.next())
                     .toString();
             assertThat(command).as(finding.toString()).startsWith("raftctl ");

@@ -2,6 +2,7 @@ package io.raftctl.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftctl.Raftctl;
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.diagnosis.Answer;
 import io.raftctl.diagnosis.Assessment;
@@ -48,7 +49,7 @@ class HealthCheckTest {
                 .containsEntry("address", "127.0.0.1:7003")
                 .containsEntry("voter", true)
                 .containsEntry("unreachableFrom", List.of("n2"));
-        assertThat(new SuggestedCommands(null, List.of())
+        assertThat(new SuggestedCommands(new Raftctl(), null, List.of())
                         .address(finding.next())
                         .toString())
                 .isEqualTo("raftctl wait caught-up=n3 --timeout 10m");
@@ -72,7 +73,7 @@ class HealthCheckTest {
                 .peer("n2", peer -> peer.setRecentlyActive(false).setLastContactMs(4000));
         Finding finding = fixture.finding(FindingCode.CUT_OFF);
         assertThat(finding.evidence()).containsEntry("lastContactMs", 4000L);
-        assertThat(new SuggestedCommands("x:1", List.of())
+        assertThat(new SuggestedCommands(new Raftctl(), "x:1", List.of())
                         .address(finding.next())
                         .toString())
                 .isEqualTo("raftctl -e 127.0.0.1:7002 health --local");

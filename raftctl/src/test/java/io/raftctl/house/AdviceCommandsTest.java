@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MethodInvocationTree;
-import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.TreeScanner;
+import io.raftctl.Raftctl;
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.house.Sources.Source;
 import io.raftd.text.Step;
@@ -56,7 +57,7 @@ class AdviceCommandsTest {
 
     /** A name in single quotes only mentions a verb. */
     private static boolean hidesCommand(String text) {
-        SuggestedCommands commands = new SuggestedCommands("a:1", List.of());
+        SuggestedCommands commands = new SuggestedCommands(new Raftctl(), "a:1", List.of());
         return text.endsWith(": raftctl ")
                 || Stream.of(text.split("(?<!')raftctl "))
                         .skip(1)
@@ -79,9 +80,13 @@ class AdviceCommandsTest {
         return found;
     }
 
+    /** A verb passes its help to its superclass, and that of its options to a {@code Syntax}. */
     private static boolean isHelp(@Nullable Tree tree) {
-        return tree instanceof MethodTree method
-                && method.getParameters().toString().startsWith("Syntax ");
+        return tree instanceof MethodInvocationTree call
+                        && (call.getMethodSelect().toString().matches("super|syntax\\.\\w+")
+                                || call.getArguments().toString().startsWith("syntax,"))
+                || tree instanceof NewClassTree created
+                        && created.getArguments().toString().startsWith("syntax,");
     }
 
     private static boolean isUsageError(@Nullable Tree tree) {

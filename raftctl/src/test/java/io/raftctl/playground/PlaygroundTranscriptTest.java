@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.GoldenTranscript;
+import io.raftctl.cli.Syntax;
 import io.raftctl.output.TextPage;
 import io.raftctl.output.TextStyle;
 import io.raftd.text.Step;
@@ -26,7 +27,7 @@ class PlaygroundTranscriptTest {
     private final GoldenTranscript transcript = new GoldenTranscript();
 
     private void recordStart(boolean detach) {
-        DirectoryOption directory = new DirectoryOption(cli::globals);
+        DirectoryOption directory = new DirectoryOption(new Syntax(), cli::globals);
         TextPage page = new TextPage(new TextStyle(false, true, false));
         UpOptions.ready(cli.globals(), directory, detach).text(page);
         transcript.add(

@@ -24,7 +24,7 @@ class CallerEnvironmentTest {
     @Test
     void contextNoneAlsoAppliesInsideTheCommand() {
         Globals outer = new Cli().with("RAFTCTL_CONTEXT", "prod").globals();
-        outer.connection().contexts().accept("none");
+        outer.connection().contexts().choose("none");
         assertThat(CallerEnvironment.of(outer)).containsEntry("RAFTCTL_CONTEXT", "none");
     }
 

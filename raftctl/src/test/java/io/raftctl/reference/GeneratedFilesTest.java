@@ -68,7 +68,7 @@ class GeneratedFilesTest {
     void manualPageListsEveryEnvironmentVariable() throws IOException {
         Path cli = Sources.ROOT.resolve("raftctl/src/main/java/io/raftctl/cli");
         TreeSet<String> read = new TreeSet<>();
-        Pattern.compile("\\b(?:or\\(\\w+, |variables\\.get\\("
+        Pattern.compile("\\b(?:or\\([\\w.()]+, |variables\\.get\\("
                         + "|(?:getOrDefault\\(|fileVariable\\(|put\\(\\s*"
                         + "|(?:JOB|USER|PASSWORD|PASSWORD_FILE|VARIABLE|PLACES) = )(?=\"RAFT))"
                         + "\"(?:RAFTCTL_)?([A-Z_]+)\"")
