@@ -7,6 +7,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.Machine;
 import io.raftctl.diagnosis.MemberAdvice;
 import io.raftctl.view.Availability;
+import io.raftctl.view.ClockOffset;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.NodeView;
 import io.raftctl.view.ProbeResult;
@@ -18,7 +19,6 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.text.Advice;
-
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.List;
@@ -178,15 +178,12 @@ public final class ClusterProbe implements Closeable {
     public List<ProbeResult> statuses(Duration limit, Consumer<ProbeResult> early) {
         long startMs = machine.currentTimeMillis();
         long start = machine.nanoTime();
-        Function<TimedReply, ProbeResult> sighted = timed -> {
-            // To estimate a node's clock offset, assume that the node read its clock halfway
-            // between our request and its answer.
-            long middle = timed.sentAt() + (timed.answeredAt() - timed.sentAt()) / 2;
-            long middleMs = startMs + (middle - start) / 1_000_000;
-            return probeResult(
-                            timed.reply().endpoint().toString(), timed.reply().outcome(), middleMs)
-                    .with(timed.contact());
-        };
+        Function<TimedReply, ProbeResult> sighted = timed -> probeResult(
+                        timed.reply().endpoint().toString(),
+                        timed.reply().outcome(),
+                        startMs + (timed.sentAt() - start) / 1_000_000,
+                        (timed.answeredAt() - timed.sentAt()) / 1_000_000)
+                .with(timed.contact());
         List<TimedReply> replies =
                 client.askAllTimed(QUERY, limit, timed -> early.accept(sighted.apply(timed)));
         Failure.checkAdmitted(replies.stream().map(TimedReply::reply).toList());
@@ -198,7 +195,7 @@ public final class ClusterProbe implements Closeable {
     public ProbeResult ask(String node) {
         long before = machine.currentTimeMillis();
         Outcome outcome = Failure.check(client.ask(node, QUERY));
-        return probeResult(node, outcome, before + (machine.currentTimeMillis() - before) / 2);
+        return probeResult(node, outcome, before, machine.currentTimeMillis() - before);
     }
 
     /**
@@ -213,16 +210,18 @@ public final class ClusterProbe implements Closeable {
         Outcome outcome = client.ask(old.address(), QUERY);
         Failure.checkInterrupted();
         ProbeResult now =
-                probeResult(old.address(), outcome, (before + machine.currentTimeMillis()) / 2);
+                probeResult(old.address(), outcome, before, machine.currentTimeMillis() - before);
         return outcome.ok() ? now.with(old.contact()) : now;
     }
 
-    private static ProbeResult probeResult(String address, Outcome outcome, long ourTimeMs) {
+    private static ProbeResult probeResult(
+            String address, Outcome outcome, long sentMs, long roundTripMs) {
         if (!outcome.ok()) {
             return ProbeResult.of(address, outcome.advice());
         }
         Status status = outcome.response().getStatus();
-        return ProbeResult.answered(address, status, status.getWallTimeMs() - ourTimeMs);
+        return ProbeResult.answered(
+                address, status, ClockOffset.measured(sentMs, roundTripMs, status.getWallTimeMs()));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.raftctl.output.Details;
 import io.raftctl.output.ShortText;
 import io.raftctl.output.Text;
 import io.raftctl.view.AlarmText;
+import io.raftctl.view.ClockOffset;
 import io.raftctl.view.NodeView;
 import io.raftd.protocol.status.DiskHeadroom;
 import io.raftd.protocol.status.StateSize;
@@ -142,7 +143,8 @@ final class NodeDetails {
         if (activity != null) {
             addProcess(activity);
         }
-        Long ms = node.view().clockOffsetMs();
+        ClockOffset clock = node.view().clock();
+        Long ms = clock == null ? null : clock.ms();
         fields.put("Clock", ms == null ? null : clock(ms));
     }
 

@@ -12,7 +12,9 @@ import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.Playback;
 import io.raftctl.dashboard.model.Poll;
+import io.raftctl.diagnosis.Assessment;
 import io.raftctl.output.Text;
+import io.raftctl.view.Past;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
 import java.nio.file.Path;
@@ -185,7 +187,11 @@ public final class DashboardCommand extends Verb {
             polls.add(probe.whole(globals().timeout(Globals.REQUEST_TIMEOUT)));
             boolean answered = polls.getFirst().cluster().isAnswered();
             if (answered) {
-                globals().pause(ONCE_INTERVAL);
+                globals()
+                        .pause(
+                                Assessment.isInDoubt(polls.getFirst().cluster())
+                                        ? Past.SPAN
+                                        : ONCE_INTERVAL);
                 polls.add(probe.whole());
             }
             runner.printOnce(polls.stream(), terminal().columns(), terminal().rows());

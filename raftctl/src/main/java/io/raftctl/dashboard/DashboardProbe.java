@@ -134,6 +134,13 @@ final class DashboardProbe implements Closeable {
                 }
             }
         }
+        Map<String, List<String>> flaws = new HashMap<>();
+        for (NodeView node : view.nodes()) {
+            NodeFeed feed = feeds.get(NodeState.key(node));
+            if (node.isReachable() && feed != null && !feed.flaws().isEmpty()) {
+                flaws.put(node.name(), feed.flaws());
+            }
+        }
         return Poll.of(
                         clusterId,
                         timeMs,
@@ -142,6 +149,7 @@ final class DashboardProbe implements Closeable {
                         logs,
                         service.readUs(),
                         service.read())
+                .withFlaws(flaws)
                 .withLogDenial(logDenial)
                 .with(service.locks())
                 .with(activity, reading.lateMs());

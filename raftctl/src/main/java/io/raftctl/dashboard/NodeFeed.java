@@ -106,6 +106,11 @@ final class NodeFeed {
         return news.take(deadline);
     }
 
+    /** Describes the damage that has been found in the node's journal. */
+    List<String> flaws() {
+        return journal.flaws();
+    }
+
     /** While a read is under way, the last verdict stands, but not its time. */
     Service service(long deadline, boolean leads) throws InterruptedException {
         Service fresh = service.take(leads ? deadline : System.nanoTime());

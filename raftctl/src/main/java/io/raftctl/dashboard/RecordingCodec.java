@@ -10,6 +10,7 @@ import io.raftctl.log.RecentEntries;
 import io.raftctl.log.RecentEntries.Line;
 import io.raftctl.output.Json;
 import io.raftctl.output.JsonFields;
+import io.raftctl.view.ClockOffset;
 import io.raftctl.view.ProbeResult;
 import io.raftd.client.Contact;
 import io.raftd.protocol.wire.Activity;
@@ -81,9 +82,11 @@ final class RecordingCodec {
 
     private static void probeResult(Json json, ProbeResult probeResult) {
         Status status = probeResult.status();
+        ClockOffset clock = probeResult.clock();
         json.put("address", probeResult.address())
                 .put("error", probeResult.error())
-                .put("clockOffsetMs", probeResult.clockOffsetMs())
+                .put("clockOffsetMs", clock == null ? null : clock.ms())
+                .put("clockErrorMs", clock == null ? null : clock.errorMs())
                 .put("relay", probeResult.contact().relay())
                 .put("obstacle", probeResult.contact().obstacle().name())
                 .put("local", probeResult.contact().local())
@@ -202,12 +205,19 @@ final class RecordingCodec {
                             : RecordedStatus.complete(
                                     Status.parseFrom(Base64.getDecoder().decode(status))),
                     error,
-                    node.numberOrNull("clockOffsetMs"),
+                    clock(node),
                     contact(node),
                     error == null ? Advice.NONE : WireText.advice(error));
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalArgumentException("a status cannot be decoded", e);
         }
+    }
+
+    private static @Nullable ClockOffset clock(JsonFields node) {
+        Long ms = node.numberOrNull("clockOffsetMs");
+        return ms == null
+                ? null
+                : new ClockOffset(ms, node.has("clockErrorMs") ? node.number("clockErrorMs") : 250);
     }
 
     private static Contact contact(JsonFields node) {

@@ -8,7 +8,8 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.NodeMessage;
-import io.raftctl.events.CollectedEvents;
+import io.raftctl.events.RemoteJournals;
+import io.raftctl.events.timeline.CollectedEvents;
 import io.raftctl.events.timeline.EventOrder;
 import io.raftctl.output.Text;
 import io.raftctl.view.ClusterView;
@@ -96,7 +97,7 @@ final class BundleCollector implements Closeable {
         for (String verb : List.of("status", "version")) {
             start(verb, () -> runVerb(verb, patience));
         }
-        // The doctor command polls several times, so it gets the shorter timeout. It starts once
+        // The doctor command may poll several times, so it gets the shorter timeout. It starts once
         // the status requests below have finished, or after one timeout at the latest. This delay
         // keeps it from competing with the first TLS handshakes.
         CompletableFuture<Boolean> connected = new CompletableFuture<Boolean>()
@@ -191,7 +192,7 @@ final class BundleCollector implements Closeable {
     }
 
     private void readEvents() {
-        CollectedEvents journals = CollectedEvents.of(globals, patience);
+        CollectedEvents journals = RemoteJournals.collect(probe.client(), patience);
         files.put(
                 "events.jsonl",
                 EventOrder.ordered(journals.events()).stream()

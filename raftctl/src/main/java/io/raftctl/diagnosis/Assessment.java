@@ -2,6 +2,7 @@ package io.raftctl.diagnosis;
 
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.NodeView;
+import io.raftctl.view.Past;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ public final class Assessment {
         reasons.addAll(new MemberCheck(view, audience).all());
         reasons.addAll(new AlarmCheck(view, audience).of(own));
         reasons.addAll(cluster.ofData(own));
+        reasons.addAll(Comparison.rule(LeadershipCheck::twoInOneTerm).examine(view));
         reasons.addAll(SettingFindings.timerConflicts(SettingFindings.members(view)));
     }
 
@@ -61,9 +63,22 @@ public final class Assessment {
         return new Assessment(view, new Audience(true, false, node -> null));
     }
 
-    /** Returns the names of the rules that look for warnings and notes. */
-    public static List<String> ruleNames() {
-        return Rule.ALL.stream().map(Map.Entry::getKey).toList();
+    /** Returns the names of the checks: one for all the reasons, and one for each rule. */
+    public static List<String> checks() {
+        return Stream.concat(Stream.of("health"), Rule.ALL.stream().map(Map.Entry::getKey))
+                .toList();
+    }
+
+    /**
+     * Returns whether a poll {@link Past#SPAN} later could tell more than this one alone. That is
+     * so if something is wrong, or if there would be a further finding if nothing changed until
+     * then.
+     */
+    public static boolean isInDoubt(ClusterView view) {
+        Assessment unchanged = inDetail(view.after(view, Past.SPAN.toMillis()));
+        return unchanged.health() != Health.HEALTHY
+                || unchanged.findings().size() > inDetail(view).findings().size()
+                || ClockCheck.seemToDiffer(view);
     }
 
     public Health health() {
@@ -77,7 +92,9 @@ public final class Assessment {
         if (!view.isAnswered()) {
             return Verdict.NO_ANSWER;
         }
-        return has(FindingCode.DIVERGED) ? Verdict.DIVERGED : Verdict.valueOf(health().name());
+        return reasons.stream().anyMatch(reason -> reason.code().isDivergence())
+                ? Verdict.DIVERGED
+                : Verdict.valueOf(health().name());
     }
 
     /** Returns the findings that keep the cluster from being healthy. */
@@ -125,7 +142,7 @@ public final class Assessment {
         List<Finding> all = new ArrayList<>(reasons);
         // LinkFindings can sum up several broken links in one finding.
         all.removeIf(finding -> finding.code() == FindingCode.NO_CONNECTION);
-        all.addAll(LinkFindings.of(view, view.brokenLinks()));
+        all.addAll(LinkFindings.of(view));
         // A member may be unreachable because it has moved, because it has lost its disk, or
         // because a removed node runs at its address.
         Stream.concat(AddressFindings.of(view).stream(), NonMemberFindings.of(view).stream())
@@ -148,13 +165,19 @@ public final class Assessment {
         return Causes.of(view, present());
     }
 
+    /** Returns all errors and warnings, grouped by root cause, the worst group first. */
+    public List<Cause> problems() {
+        return Causes.of(view, findings()).stream()
+                .filter(cause -> cause.severity() != Severity.NOTE)
+                .toList();
+    }
+
     /** Returns the warnings that {@link #causes} neither contains nor explains. */
     public List<Cause> warnings() {
         List<Finding> present = present();
-        return Causes.of(view, findings()).stream()
-                .filter(cause -> cause.severity() != Severity.NOTE
-                        && cause.findings().stream()
-                                .noneMatch(finding -> isAmong(finding, present)))
+        return problems().stream()
+                .filter(cause ->
+                        cause.findings().stream().noneMatch(finding -> isAmong(finding, present)))
                 .toList();
     }
 

@@ -5,7 +5,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who reads the findings. That changes their wording and their advice, but never which there are.
+ * Who reads the findings. That changes their wording and their advice, but never what is found.
  *
  * @param inDetail whether to use the longer wording of {@code doctor}
  * @param hasKeys whether the advice may tell the user to press a key of the dashboard

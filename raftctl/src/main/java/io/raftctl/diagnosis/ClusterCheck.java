@@ -4,7 +4,6 @@ import io.raftctl.view.Availability;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.NodeView;
 import io.raftctl.view.Quorum;
-import io.raftctl.view.StateDigests;
 import io.raftd.client.Contact.Obstacle;
 import io.raftd.protocol.status.BackupAge;
 import io.raftd.protocol.wire.Status;
@@ -15,11 +14,8 @@ import io.raftd.text.Step;
 import io.raftd.text.SystemErrors;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -141,7 +137,8 @@ record ClusterCheck(ClusterView view, Audience audience) {
     /** Returns the problems of the data that the members hold, and what the probes have found. */
     List<Finding> ofData(List<Answer> nodes) {
         List<Status> statuses = nodes.stream().map(Answer::status).toList();
-        List<Finding> findings = new ArrayList<>(dissenters(statuses));
+        List<Finding> findings =
+                new ArrayList<>(new DigestCheck(view).divergence(audience.inDetail()));
         String overdue = BackupAge.warning(statuses);
         if (overdue != null) {
             findings.add(Finding.advised(
@@ -189,39 +186,7 @@ record ClusterCheck(ClusterView view, Audience audience) {
                         .with("leader", String.valueOf(leader));
     }
 
-    /** Names each replica whose state digest differs from the most common one for its index. */
-    private static List<Finding> dissenters(List<Status> statuses) {
-        Map<Long, Map<Long, List<String>>> nodes = new TreeMap<>();
-        for (Status status : statuses) {
-            StateDigests.of(status)
-                    .forEach((index, digest) -> nodes.computeIfAbsent(
-                                    index, each -> new LinkedHashMap<>())
-                            .computeIfAbsent(digest, each -> new ArrayList<>())
-                            .add(status.getNode()));
-        }
-        // The index that most replicas share shows best which of them is wrong.
-        return nodes.entrySet().stream()
-                .filter(at -> at.getValue().size() > 1)
-                .max(Comparator.comparingInt(at ->
-                        at.getValue().values().stream().mapToInt(List::size).sum()))
-                .map(at -> dissenters(at.getKey(), new ArrayList<>(at.getValue().values())))
-                .orElse(List.of());
-    }
-
-    private static List<Finding> dissenters(long index, List<List<String>> groups) {
-        groups.sort(Comparator.comparingInt(group -> -group.size()));
-        String usual = groups.getFirst().getFirst();
-        return groups.stream()
-                .skip(1)
-                .flatMap(List::stream)
-                .map(node -> diverged(
-                                node,
-                                usual + " and " + node + " have different data at index " + index)
-                        .with("digestIndex", index))
-                .toList();
-    }
-
-    private static Finding diverged(@Nullable String node, String message) {
+    static Finding diverged(@Nullable String node, String message) {
         return Finding.advised(
                 FindingCode.DIVERGED, node, message, List.of(Step.run("log", "compare")));
     }

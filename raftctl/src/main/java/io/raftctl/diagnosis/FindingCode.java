@@ -242,7 +242,7 @@ public enum FindingCode {
     }
 
     /** Returns whether replicas have, or may develop, conflicting histories. */
-    public boolean isDivergence() {
+    boolean isDivergence() {
         return this == DIVERGED || this == TWO_LEADERS;
     }
 }

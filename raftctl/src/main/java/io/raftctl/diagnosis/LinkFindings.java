@@ -6,7 +6,6 @@ import io.raftctl.view.NodeView;
 import io.raftd.text.ManualAction;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,16 +18,17 @@ import java.util.stream.Stream;
  * that one member opens to another, so each pair of members has two, and one may fail alone. Each
  * result is a {@link Finding}: one problem, with advice for the operator.
  */
-public final class LinkFindings {
+final class LinkFindings {
     private LinkFindings() {}
 
     /**
-     * Returns the findings for the given broken links. Each affected pair of nodes normally gets
-     * one finding. A further finding reports a network partition, if the links amount to one.
-     * Another sums up the remaining network failures, if they affect several pairs. {@link Causes}
-     * later groups the findings of single pairs under these summaries.
+     * Returns the findings for the broken links. Each affected pair of nodes normally gets one
+     * finding. A further finding reports a network partition, if the links amount to one. Another
+     * sums up the remaining network failures, if they affect several pairs. {@link Causes} later
+     * groups the findings of single pairs under these summaries.
      */
-    public static List<Finding> of(ClusterView view, List<BrokenLink> links) {
+    static List<Finding> of(ClusterView view) {
+        List<BrokenLink> links = view.brokenLinks();
         List<Finding> findings = new ArrayList<>();
         for (BrokenLink link : links) {
             boolean oneWay = links.stream().noneMatch(link::isReverseOf);

@@ -1,13 +1,12 @@
 package io.raftctl.diagnosis;
 
 import io.raftctl.view.ClusterView;
-
 import java.util.List;
 import java.util.Map;
 
 /**
- * Looks for risks or recent trouble in the statuses of the nodes. What a rule finds does not change
- * the health. Rules run for each poll of the dashboard, so they must be cheap.
+ * Looks for risks or recent trouble in a view of the cluster. What a rule finds does not change the
+ * health. Rules run for each poll of the dashboard, so they must be cheap.
  */
 interface Rule {
     /** All rules, with the names that {@code doctor} prints. */
@@ -27,7 +26,15 @@ interface Rule {
             Map.entry("voters", new VoterCheck()),
             Map.entry("versions", new VersionCheck()),
             Map.entry("zones", new ZoneCheck()),
-            Map.entry("passwords", new PasswordCheck()));
+            Map.entry("passwords", new PasswordCheck()),
+            Map.entry("leader", Comparison.rule(LeadershipCheck::of)),
+            Map.entry("state", Comparison.rule(polls -> new DigestCheck(polls.now()).uncompared())),
+            Map.entry("configuration", Comparison.rule(ConfigurationCheck::of)),
+            Map.entry("replication", Comparison.rule(ReplicationCheck::of)),
+            Map.entry("connections", LinkFindings::of),
+            Map.entry("writes", new SlowWriteCheck()),
+            Map.entry("clocks", new ClockCheck()),
+            Map.entry("journals", new JournalCheck()));
 
     /** Returns the findings, or an empty list if there is nothing to report. */
     List<Finding> examine(ClusterView view);

@@ -1,8 +1,10 @@
 /**
  * Works out what is wrong with a cluster and what to do about it. The input is a <em>view</em>
- * ({@code ClusterView}): the status that each node gave when raftctl last asked. Nothing here does
- * I/O. {@link io.raftctl.diagnosis.Assessment} is the one entry, and {@code status},
- * {@code health}, {@code wait}, {@code doctor} and the dashboard print parts of its result.
+ * ({@code ClusterView}): the status that each node gave when raftctl last asked. For {@code doctor}
+ * and the dashboard, the view also has a <em>past</em>: earlier polls and the event journals.
+ * Nothing here does I/O. {@link io.raftctl.diagnosis.Assessment} is the one entry, and
+ * {@code status}, {@code health}, {@code wait}, {@code doctor} and the dashboard print parts of its
+ * result.
  *
  * <h2>Terms</h2>
  *
@@ -10,8 +12,8 @@
  *   <li>A <em>finding</em> is one problem, with its advice.
  *       {@link io.raftctl.diagnosis.FindingCode} lists all kinds.
  *   <li>A <em>reason</em> is a finding that keeps the cluster from being healthy now. The reasons
- *       come from {@code ClusterCheck}, {@code MemberCheck}, {@code AlarmCheck} and the check of
- *       the timers.
+ *       come from {@code ClusterCheck}, {@code MemberCheck}, {@code AlarmCheck}, and the checks for
+ *       conflicting timers and for two leaders in one term.
  *   <li>A <em>rule</em> finds risks and recent trouble. They are warnings or notes, and leave the
  *       health alone. {@code Rule} lists all rules.
  *   <li>A <em>step</em> is one line of advice. It may end in a raftctl command. It may also name a

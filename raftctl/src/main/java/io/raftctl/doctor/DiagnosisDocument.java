@@ -19,7 +19,6 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -62,7 +61,7 @@ record DiagnosisDocument(Diagnosis diagnosis, SuggestedCommands commands) implem
         page.line("");
         page.line(answered() + " of " + Phrases.count(diagnosis.view().nodes().size(), "node")
                 + " answered");
-        page.line("Checks: " + String.join(", ", diagnosis.checked()));
+        page.line("Checks: " + String.join(", ", Assessment.checks()));
     }
 
     private static void heading(
@@ -126,7 +125,7 @@ record DiagnosisDocument(Diagnosis diagnosis, SuggestedCommands commands) implem
                         diagnosis.findings(),
                         (entry, finding) -> finding(entry, finding, causes))
                 .array("causes", causes, this::cause)
-                .strings("checks", diagnosis.checked());
+                .strings("checks", Assessment.checks());
     }
 
     private void cause(Json json, Cause cause) {

@@ -12,7 +12,7 @@ public final class DoctorCommand extends Verb {
     public DoctorCommand() {
         super(Effect.READS_CLUSTER, """
                 Find problems and show what to do about them
-                Polls every node twice, one second apart, and compares the answers. Also reads the
+                Polls every node, and again a second later if anything is in doubt. Also reads the
                 events that the nodes recorded. Changes nothing.
                 Each cause is shown once, with a severity, a stable code and a next step. Use -o
                 wide to see all findings, the measured values and the checks.
@@ -33,8 +33,7 @@ public final class DoctorCommand extends Verb {
     protected void run() {
         long maxLag = lagOption.entries();
         try (FactCollector collector = new FactCollector(globals(), maxLag)) {
-            Diagnosis diagnosis =
-                    PlaygroundAdvice.adapt(Diagnosis.of(collector.examine()), globals());
+            Diagnosis diagnosis = PlaygroundAdvice.adapt(collector.examine(), globals());
             print(new DiagnosisDocument(diagnosis, SuggestedCommands.of(globals())));
             exitWith(diagnosis.result().exit());
         }

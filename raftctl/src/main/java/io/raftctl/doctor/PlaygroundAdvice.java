@@ -9,7 +9,6 @@ import io.raftctl.playground.LocalNode.State;
 import io.raftctl.playground.Playground;
 import io.raftd.text.ManualAction;
 import io.raftd.text.Step;
-
 import java.util.List;
 
 /**
@@ -29,8 +28,7 @@ record PlaygroundAdvice(Playground playground, List<String> options) {
                 .map(advice -> new Diagnosis(
                         diagnosis.timeMs(),
                         diagnosis.view(),
-                        diagnosis.findings().stream().map(advice::rewrite).toList(),
-                        diagnosis.checked()))
+                        diagnosis.findings().stream().map(advice::rewrite).toList()))
                 .orElse(diagnosis);
     }
 

@@ -1,11 +1,9 @@
 /**
  * {@code raftctl doctor}: diagnoses a running cluster without changing it.
  *
- * <p>It shows all findings of the {@link io.raftctl.diagnosis.Assessment}, and adds those that need
- * more than one status. {@link io.raftctl.doctor.FactCollector} polls every node at least twice,
- * reads the event journals and measures the clocks. Each {@link io.raftctl.doctor.DoctorCheck} is a
- * pure function from these facts to findings, and {@link io.raftctl.doctor.Diagnosis} joins the
- * lists.
+ * <p>{@link io.raftctl.doctor.FactCollector} polls the nodes and reads their event journals. The
+ * command prints all that the {@link io.raftctl.diagnosis.Assessment} finds in the result, and
+ * judges nothing itself.
  */
 @NullMarked
 package io.raftctl.doctor;

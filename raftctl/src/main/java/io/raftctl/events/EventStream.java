@@ -2,14 +2,13 @@ package io.raftctl.events;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftctl.events.CollectedEvents.Unread;
+import io.raftctl.events.timeline.CollectedEvents.Unread;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.events.timeline.ReorderBuffer;
 import io.raftctl.output.Listing;
 import io.raftctl.output.OutputFormat;
 import io.raftd.names.EventType;
 import io.raftd.text.NameColumn;
-
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

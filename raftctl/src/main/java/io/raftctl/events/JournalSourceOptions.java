@@ -6,7 +6,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Value;
-import io.raftctl.events.CollectedEvents.Unread;
+import io.raftctl.events.timeline.CollectedEvents.Unread;
 import io.raftd.client.ClusterClient;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,8 @@ public final class JournalTail {
     /** The addresses of the nodes whose cursor has been initialized. */
     private final Set<String> initialized = new HashSet<>();
 
+    private final Set<String> flaws = new CopyOnWriteArraySet<>();
+
     /** Creates a reader that skips any node that does not answer within {@code timeout}. */
     public JournalTail(ClusterClient client, Duration timeout) {
         this.client = client;
@@ -46,6 +49,11 @@ public final class JournalTail {
             }
         }
         return EventOrder.ordered(found);
+    }
+
+    /** Describes the damage in the pages that have been read so far. Any thread may call this. */
+    public List<String> flaws() {
+        return List.copyOf(flaws);
     }
 
     private boolean initCursor(String address) {
@@ -64,6 +72,7 @@ public final class JournalTail {
                 return;
             }
             found.addAll(cursors.take(page));
+            flaws.addAll(page.getFlawsList());
             more = page.getMore() && page.getEventsCount() > 0;
         }
     }

@@ -1,8 +1,7 @@
 package io.raftctl.events;
 
-import io.raftctl.events.CollectedEvents.Unread;
+import io.raftctl.events.timeline.CollectedEvents.Unread;
 import io.raftctl.events.timeline.NodeEvent;
-
 import java.io.Closeable;
 import java.util.List;
 

@@ -1,7 +1,8 @@
 package io.raftctl.events;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.events.CollectedEvents.Unread;
+import io.raftctl.events.timeline.CollectedEvents;
+import io.raftctl.events.timeline.CollectedEvents.Unread;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.NodeReply;
@@ -11,11 +12,13 @@ import io.raftd.protocol.wire.EventsPage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Reads event journals over the network, from the given endpoints and from all cluster members. */
-final class RemoteJournals implements Journals {
+public final class RemoteJournals implements Journals {
     private final ClusterClient client;
 
     /** How long the next poll waits for the nodes. */
@@ -35,6 +38,16 @@ final class RemoteJournals implements Journals {
         this.client = client;
         this.timeout = first;
         this.laterTimeout = laterTimeout;
+    }
+
+    /** Reads the whole journals of all nodes that answer in time. The client stays open. */
+    public static CollectedEvents collect(ClusterClient client, Duration timeout) {
+        Batch batch = new RemoteJournals(client, timeout, timeout).next();
+        Map<String, List<String>> flaws = new TreeMap<>();
+        for (Flaw flaw : batch.flaws()) {
+            flaws.computeIfAbsent(flaw.source(), _ -> new ArrayList<>()).add(flaw.text());
+        }
+        return new CollectedEvents(batch.found(), batch.unread(), flaws);
     }
 
     /** Skips all existing events, so that {@link #next} returns only newer ones. */

@@ -1,12 +1,11 @@
 package io.raftctl.events;
 
-import io.raftctl.events.CollectedEvents.Unread;
+import io.raftctl.events.timeline.CollectedEvents.Unread;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.offline.DamageException;
 import io.raftctl.offline.DirectoryException;
 import io.raftctl.offline.StoredEvents;
 import io.raftd.protocol.wire.JournalEvent;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

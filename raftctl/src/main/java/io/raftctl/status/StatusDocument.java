@@ -338,7 +338,7 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
                 .put("stateDigest", status == null ? null : digest(status))
                 .put("digestIndex", number(status, StatusDocument::digestIndex))
                 .put("appliedDigest", status == null ? null : appliedDigest(status))
-                .put("clockOffsetMs", node.clockOffsetMs())
+                .put("clockOffsetMs", node.clock() == null ? null : node.clock().ms())
                 .put("uptimeMs", number(status, Status::getUptimeMs))
                 .put("version", status == null ? null : status.getVersion())
                 .time(

@@ -1,5 +1,6 @@
 package io.raftctl.view;
 
+import io.raftctl.events.timeline.CollectedEvents;
 import io.raftd.names.AlarmCode;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.status.Lag;
@@ -70,12 +71,14 @@ public record ClusterView(
      * @param readError why a linearizable read has failed, or null
      * @param readBusy whether the leader only had no time for that read
      * @param conflict how the data of the nodes conflicts, or null
+     * @param past the earlier polls and the event journals, if the command has any
      */
     public record Probes(
             @Nullable String readError,
             boolean readBusy,
-            @Nullable String conflict) {
-        public static final Probes NONE = new Probes(null, false, null);
+            @Nullable String conflict,
+            Past past) {
+        public static final Probes NONE = new Probes(null, false, null, Past.UNKNOWN);
     }
 
     public ClusterView {
@@ -137,11 +140,28 @@ public record ClusterView(
     }
 
     public ClusterView withFailedRead(String error, boolean busy) {
-        return with(new Probes(error, busy, probes.conflict), quorum);
+        return with(new Probes(error, busy, probes.conflict, past()), quorum);
     }
 
     public ClusterView withConflict(String conflict) {
-        return with(new Probes(probes.readError, probes.readBusy, conflict), quorum);
+        return with(new Probes(probes.readError, probes.readBusy, conflict, past()), quorum);
+    }
+
+    public Past past() {
+        return probes.past;
+    }
+
+    /** Returns this view as the successor of one that was polled {@code elapsedMs} earlier. */
+    public ClusterView after(ClusterView previous, long elapsedMs) {
+        return with(past().after(previous, elapsedMs));
+    }
+
+    public ClusterView withJournals(CollectedEvents journals) {
+        return with(new Past(past().polls(), journals));
+    }
+
+    public ClusterView with(Past past) {
+        return with(new Probes(probes.readError, probes.readBusy, probes.conflict, past), quorum);
     }
 
     ClusterView with(Probes more, @Nullable Quorum counted) {

@@ -32,7 +32,7 @@ public record NodeView(
         @Nullable String error,
         @Nullable Progress progress,
         @Nullable Transfer transfer,
-        @Nullable Long clockOffsetMs,
+        @Nullable ClockOffset clock,
         Contact contact,
         @Nullable String witness,
         boolean inPlace,

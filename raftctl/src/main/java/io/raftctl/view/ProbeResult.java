@@ -3,25 +3,24 @@ package io.raftctl.view;
 import io.raftd.client.Contact;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Advice;
-
 import org.jspecify.annotations.Nullable;
 
 /**
  * The result of sending a status request to one address: either a node's status or an error.
  *
- * @param clockOffsetMs the node's clock minus the local clock, or null if there is no status
+ * @param clock the offset of the node's clock, or null if it is unknown
  * @param advice the parts of {@code error}, or {@link Advice#NONE} if there is none
  */
 public record ProbeResult(
         String address,
         @Nullable Status status,
         @Nullable String error,
-        @Nullable Long clockOffsetMs,
+        @Nullable ClockOffset clock,
         Contact contact,
         Advice advice) {
 
-    public static ProbeResult answered(String address, Status status, long clockOffsetMs) {
-        return new ProbeResult(address, status, null, clockOffsetMs, Contact.DIRECT, Advice.NONE);
+    public static ProbeResult answered(String address, Status status, ClockOffset clock) {
+        return new ProbeResult(address, status, null, clock, Contact.DIRECT, Advice.NONE);
     }
 
     public static ProbeResult of(String address, Advice error) {
@@ -29,7 +28,7 @@ public record ProbeResult(
     }
 
     public ProbeResult with(Contact how) {
-        return new ProbeResult(address, status, error, clockOffsetMs, how, advice);
+        return new ProbeResult(address, status, error, clock, how, advice);
     }
 
     public ProbeResult withoutClockOffset() {
@@ -37,6 +36,6 @@ public record ProbeResult(
     }
 
     public ProbeResult withStatus(Status newer) {
-        return new ProbeResult(address, newer, null, clockOffsetMs, contact, Advice.NONE);
+        return new ProbeResult(address, newer, null, clock, contact, Advice.NONE);
     }
 }

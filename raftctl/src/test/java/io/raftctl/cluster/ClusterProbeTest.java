@@ -1,5 +1,6 @@
 package io.raftctl.cluster;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.cli.FakeCluster;
@@ -44,7 +45,8 @@ class ClusterProbeTest {
                 assertThat(probe.statuses(timeout))
                         .filteredOn(probeResult -> probeResult.status() != null)
                         .hasSize(3)
-                        .allSatisfy(probeResult -> assertThat(probeResult.clockOffsetMs())
+                        .allSatisfy(probeResult -> assertThat(
+                                        requireNonNull(probeResult.clock()).ms())
                                 .isBetween(59_400L, 60_600L));
             }
         }

@@ -73,6 +73,7 @@ record RecordedScenes(Map<String, Integer> scenes, Map<String, List<String>> out
                 p.probeResults(),
                 p.cluster(),
                 p.events(),
+                p.flaws(),
                 Map.of(),
                 null,
                 p.readUs(),

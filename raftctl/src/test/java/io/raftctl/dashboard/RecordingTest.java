@@ -14,6 +14,7 @@ import io.raftctl.lock.LockSurvey;
 import io.raftctl.log.EntryValues;
 import io.raftctl.log.RecentEntries;
 import io.raftctl.log.RecentEntries.Line;
+import io.raftctl.view.ClockOffset;
 import io.raftctl.view.ProbeResult;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Uuids;
@@ -74,7 +75,7 @@ class RecordingTest {
                 null,
                 1_700_000_000_000L + 40 * number,
                 List.of(
-                        ProbeResult.answered("127.0.0.1:1", status, -number),
+                        ProbeResult.answered("127.0.0.1:1", status, new ClockOffset(-number, 1)),
                         ProbeResult.of("127.0.0.1:2", Advice.of("connection \"refused\""))),
                 List.of(new NodeEvent(number, "n1", number, "leader_elected", 3, fields)),
                 logs,
@@ -293,7 +294,7 @@ class RecordingTest {
                 .setNode(node)
                 .setCluster(Uuids.bytes(cluster))
                 .build();
-        return ProbeResult.answered(node + ":1", status, 0);
+        return ProbeResult.answered(node + ":1", status, new ClockOffset(0, 1));
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package io.raftctl.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftctl.view.ClockOffset;
 import io.raftctl.view.ProbeResult;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Advice;
@@ -16,7 +17,8 @@ class StatusBoardTest {
     private final StatusBoard board = new StatusBoard();
 
     private static ProbeResult in(String address, long term) {
-        return ProbeResult.answered(address, Status.newBuilder().setTerm(term).build(), 0);
+        return ProbeResult.answered(
+                address, Status.newBuilder().setTerm(term).build(), new ClockOffset(0, 1));
     }
 
     private List<Long> terms(long deadline) throws InterruptedException {

@@ -3,6 +3,7 @@ package io.raftctl.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.dashboard.RecordedStatus;
+import io.raftctl.view.ClockOffset;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.ProbeResult;
 import io.raftd.protocol.Uuids;
@@ -99,7 +100,9 @@ class CausesTest {
         List<ProbeResult> probeResults = nodes.stream()
                 .map(node -> node.getNode().compareTo("n" + answering) <= 0
                         ? ProbeResult.answered(
-                                node.getAddress(), RecordedStatus.complete(node.build()), 0)
+                                node.getAddress(),
+                                RecordedStatus.complete(node.build()),
+                                new ClockOffset(0, 1))
                         : ProbeResult.of(node.getAddress(), Advice.of(absence)))
                 .toList();
         return ClusterView.of(probeResults, ClusterView.LAG_BY_TIME);

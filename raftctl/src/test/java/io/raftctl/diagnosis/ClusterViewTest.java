@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.view.ClockOffset;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.Lease;
 import io.raftctl.view.NodeView;
@@ -302,7 +303,7 @@ class ClusterViewTest {
     @Test
     void oneNodeAskedTwiceCountsOnce() {
         ProbeResult again = ProbeResult.answered(
-                "localhost:1", requireNonNull(leader("n1", 3).status()), 0);
+                "localhost:1", requireNonNull(leader("n1", 3).status()), new ClockOffset(0, 1));
         ClusterView view = viewOf(leader("n1", 3), again, follower("n2", 3, "n1"), silent("n3"));
         assertThat(view.nodes()).hasSize(3);
         assertThat(view.quorum()).isEqualTo(new Quorum(3, 2));
@@ -575,7 +576,7 @@ class ClusterViewTest {
     }
 
     private static ProbeResult answer(Status.Builder status) {
-        return ProbeResult.answered(status.getAddress(), status.build(), 0);
+        return ProbeResult.answered(status.getAddress(), status.build(), new ClockOffset(0, 1));
     }
 
     private static Status.Builder status(String node, long term) {

@@ -6,6 +6,7 @@ import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode;
 import io.raftctl.cli.FakeSettings;
 import io.raftctl.dashboard.RecordedStatus;
+import io.raftctl.view.ClockOffset;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.NodeView;
 import io.raftctl.view.ProbeResult;
@@ -38,7 +39,9 @@ class FindingsTest {
         return ClusterView.of(
                 Stream.of(nodes)
                         .map(node -> ProbeResult.answered(
-                                node.getAddress(), RecordedStatus.complete(node.build()), 0))
+                                node.getAddress(),
+                                RecordedStatus.complete(node.build()),
+                                new ClockOffset(0, 1)))
                         .toList(),
                 ClusterView.LAG_BY_TIME);
     }

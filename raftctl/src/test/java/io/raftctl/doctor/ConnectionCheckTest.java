@@ -31,16 +31,8 @@ class ConnectionCheckTest {
                 .startsWith("The opposite direction fails too.");
         assertThat(fixture.finding(FindingCode.NO_CONNECTION).evidence())
                 .containsEntry("oneWay", false);
-        fixture.at(0, "n2", Status.Builder::clearProblems);
+        fixture.node("n2", Status.Builder::clearProblems);
         assertThat(fixture.finding(FindingCode.NO_CONNECTION).nodes()).containsExactly("n3", "n2");
-    }
-
-    @Test
-    void ignoresBriefDisconnect() {
-        FactsFixture fixture = new FactsFixture()
-                .node("n2", status -> status.addProblems("n3: no answer to the call"))
-                .at(0, "n2", Status.Builder::clearProblems);
-        assertThat(fixture.codes()).isEmpty();
     }
 
     @Test

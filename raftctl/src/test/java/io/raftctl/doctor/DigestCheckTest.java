@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftctl.diagnosis.Assessment;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
+import io.raftd.protocol.wire.Status;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +28,7 @@ class DigestCheckTest {
                                 "n1 000000000000feed",
                                 "n2 000000000000feed",
                                 "n3 0000000000000bad"));
-        assertThat(Assessment.of(fixture.view()).has(FindingCode.DIVERGED)).isTrue();
+        assertThat(Assessment.of(fixture.poll(1)).has(FindingCode.DIVERGED)).isTrue();
         assertThat(fixture.exit()).isEqualTo(9);
     }
 
@@ -41,7 +42,7 @@ class DigestCheckTest {
                 .at(1, "n1", status -> status.setDigestIndex(512).setStateDigest(2))
                 .at(0, "n2", status -> status.setDigestIndex(0))
                 .at(1, "n2", status -> status.setStateDigest(0xbad));
-        assertThat(Assessment.of(fixture.view()).has(FindingCode.DIVERGED)).isFalse();
+        assertThat(Assessment.of(fixture.poll(1)).has(FindingCode.DIVERGED)).isFalse();
         assertThat(fixture.codes()).containsExactly(FindingCode.DIVERGED, FindingCode.EVEN_VOTERS);
         fixture.at(1, "n2", status -> status.setStateDigest(0xfeed));
         assertThat(fixture.codes()).containsExactly(FindingCode.EVEN_VOTERS);
@@ -57,8 +58,8 @@ class DigestCheckTest {
         assertThat(fixture.codes()).containsExactly(FindingCode.DIVERGED);
         assertThat(fixture.finding(FindingCode.DIVERGED).nodes())
                 .containsExactlyInAnyOrder("n1", "n2", "n3");
-        assertThat(Assessment.of(fixture.view()).reasons()).hasSize(1);
-        assertThat(Assessment.of(fixture.view()).has(FindingCode.DIVERGED)).isTrue();
+        assertThat(Assessment.of(fixture.poll(1)).reasons()).hasSize(1);
+        assertThat(Assessment.of(fixture.poll(1)).has(FindingCode.DIVERGED)).isTrue();
     }
 
     @Test
@@ -74,19 +75,39 @@ class DigestCheckTest {
         FactsFixture fixture = new FactsFixture().node("n3", status -> status.setDigestIndex(128));
         assertThat(fixture.codes()).containsExactly(FindingCode.NOT_COMPARED);
         assertThat(fixture.finding(FindingCode.NOT_COMPARED).nodes()).containsExactly("n3");
-        assertThat(DigestCheck.isComplete(fixture.facts().polls())).isFalse();
+        assertThat(Assessment.isInDoubt(fixture.poll(0))).isTrue();
         assertThat(fixture.exit()).isZero();
+    }
+
+    @Test
+    void busyNodesAreComparedAtTheNewestCheckpointThatTheyShare() {
+        FactsFixture fixture = new FactsFixture()
+                .node("n1", status -> checkpoints(status, 4096, 5120, 5632, 5888))
+                .node("n2", status -> checkpoints(status, 4096, 5120, 5632))
+                .node("n3", status -> checkpoints(status, 4096, 5120, 5376));
+        assertThat(Assessment.isInDoubt(fixture.poll(0))).isFalse();
+        assertThat(fixture.codes()).isEmpty();
+        fixture.node("n3", status -> status.getCheckpointsBuilder(1).setDigest(0xbad));
+        assertThat(fixture.finding(FindingCode.DIVERGED).evidence())
+                .containsEntry("digestIndex", 5120L);
+    }
+
+    private static void checkpoints(Status.Builder status, long... indexes) {
+        for (long index : indexes) {
+            status.setDigestIndex(index).setStateDigest(-index);
+            status.addCheckpointsBuilder().setIndex(index).setDigest(-index);
+        }
     }
 
     @Test
     void clusterWithoutDigestsNeedsNoComparison() {
         FactsFixture fixture = new FactsFixture().all(status -> status.setDigestIndex(0));
         assertThat(fixture.codes()).isEmpty();
-        assertThat(DigestCheck.isComplete(fixture.facts().polls())).isTrue();
+        assertThat(Assessment.isInDoubt(fixture.poll(0))).isFalse();
     }
 
     @Test
     void singleNodeNeedsNoComparison() {
-        assertThat(DigestCheck.isComplete(new FactsFixture(1).facts().polls())).isTrue();
+        assertThat(Assessment.isInDoubt(new FactsFixture(1).poll(0))).isFalse();
     }
 }

@@ -14,6 +14,7 @@ import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Status;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
@@ -78,6 +79,64 @@ class DoctorCommandTest {
                         + "No problems found\n\n3 of 3 nodes answered\n"
                         + "Checks: " + String.join(", ", CHECKS) + "\n");
         assertThat(result.err()).isEmpty();
+    }
+
+    /** The nodes answer at different moments of a stream of writes. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void healthyClusterIsPolledOnce(boolean busy) {
+        List<String> asked = new CopyOnWriteArrayList<>();
+        cluster.on(OpCase.STATUS, (node, request, body) -> {
+            asked.add(node.id());
+            Status.Builder status = node.status();
+            if (busy) {
+                status.setDigestIndex(node.id().charAt(1)).setLastIndex(5000);
+                status.addCheckpointsBuilder().setIndex(32).setDigest(7);
+            }
+            return Answer.of(Response.newBuilder().setStatus(status));
+        });
+        assertThat(cli().run("doctor").out()).endsWith("No problems found\n");
+        assertThat(asked).containsExactlyInAnyOrder("n1", "n2", "n3");
+    }
+
+    /** The link is reported as broken just once: in the first poll, or in the second. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void ignoresBriefDisconnect(int poll) {
+        AtomicInteger asked = new AtomicInteger();
+        change(
+                "n2",
+                status -> asked.incrementAndGet() == poll
+                        ? status.addProblems("n3: no answer to the call")
+                        : status.setAppliedIndex(asked.get() == 1 ? 119 : 120));
+        assertThat(codes(cli().run("doctor", "-o", "json"))).isEmpty();
+        assertThat(asked).hasValueGreaterThan(poll);
+    }
+
+    @Test
+    void dashboardShowsTheSameProblems() {
+        cluster.on(
+                OpCase.STATUS,
+                (node, request, body) -> Answer.of(Response.newBuilder()
+                        .setStatus(node.status()
+                                .setAppliedIndex(node.id().equals("n2") ? 100 : 120))));
+        cluster.on(
+                OpCase.EVENTS_READ,
+                (node, request, body) -> Answer.of(Response.newBuilder()
+                        .setEvents(EventsPage.newBuilder()
+                                .setNode(node.id())
+                                .addAllFlaws(
+                                        node.id().equals("n3")
+                                                ? List.of("9 bytes are damaged")
+                                                : List.of()))));
+        String[] problems = {
+            "n2 has not applied entries that were committed",
+            "some events of n3 cannot be read: 9 bytes are damaged"
+        };
+        assertThat(cli().run("doctor").out()).contains(problems);
+        assertThat(cli().run("dashboard", "--once").out())
+                .contains(problems)
+                .contains("2 warnings");
     }
 
     @Test

@@ -7,13 +7,17 @@ import com.google.protobuf.ByteString;
 import io.raftctl.Raftctl;
 import io.raftctl.cli.CommandSpecs;
 import io.raftctl.cli.SuggestedCommands;
+import io.raftctl.cluster.TrialRead;
 import io.raftctl.dashboard.RecordedStatus;
+import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.dashboard.model.Poll;
 import io.raftctl.diagnosis.Assessment;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
 import io.raftctl.diagnosis.Verdict;
-import io.raftctl.events.CollectedEvents;
+import io.raftctl.events.timeline.CollectedEvents;
 import io.raftctl.events.timeline.NodeEvent;
+import io.raftctl.view.ClockOffset;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.ProbeResult;
 import io.raftd.protocol.OldestRelease;
@@ -42,11 +46,11 @@ import org.jspecify.annotations.Nullable;
 final class FactsFixture {
     static final long NOW_MS = 1_700_000_000_000L;
     static final long LAST = 300;
+    private static final ClockOffset EXACT = new ClockOffset(0, 1);
     static final ByteString CLUSTER = Uuids.bytes(new UUID(4, 2));
 
     private final List<Map<String, ProbeResult>> polls = new ArrayList<>();
-    private final Map<String, Long> offsets = new LinkedHashMap<>();
-    private final Map<String, Long> errors = new HashMap<>();
+    private final Map<String, ClockOffset> clocks = new HashMap<>();
     private final List<NodeEvent> events = new ArrayList<>();
     private final List<CollectedEvents.Unread> unread = new ArrayList<>();
     private final Map<String, List<String>> flaws = new HashMap<>();
@@ -57,13 +61,12 @@ final class FactsFixture {
         List<String> ids = new ArrayList<>();
         for (int i = 1; i <= voters; i++) {
             ids.add("n" + i);
-            offsets.put("n" + i, 0L);
         }
         for (int poll = 0; poll < 2; poll++) {
             Map<String, ProbeResult> probeResults = new LinkedHashMap<>();
             for (String id : ids) {
                 Status status = status(id, ids);
-                probeResults.put(id, ProbeResult.answered(status.getAddress(), status, 0));
+                probeResults.put(id, ProbeResult.answered(status.getAddress(), status, EXACT));
             }
             polls.add(probeResults);
         }
@@ -102,6 +105,7 @@ final class FactsFixture {
                 .setLastIndex(LAST)
                 .setLastTerm(7)
                 .setConfigIndex(1)
+                .setWallTimeMs(NOW_MS)
                 .setLogBytes(4096)
                 .setDiskFreeBytes(1L << 40)
                 .setForceP99Us(1500)
@@ -132,7 +136,8 @@ final class FactsFixture {
         ProbeResult probeResult = requireNonNull(polls.get(poll).get(id), id);
         Status.Builder changed = requireNonNull(probeResult.status(), id).toBuilder();
         change.accept(changed);
-        polls.get(poll).put(id, ProbeResult.answered(probeResult.address(), changed.build(), 0));
+        polls.get(poll)
+                .put(id, ProbeResult.answered(probeResult.address(), changed.build(), EXACT));
         return this;
     }
 
@@ -179,7 +184,8 @@ final class FactsFixture {
 
     /** Adds a node's status to both polls. The node is not added to the cluster's configuration. */
     FactsFixture nonMember(String key, Status status) {
-        polls.forEach(poll -> poll.put(key, ProbeResult.answered(status.getAddress(), status, 0)));
+        polls.forEach(
+                poll -> poll.put(key, ProbeResult.answered(status.getAddress(), status, EXACT)));
         return this;
     }
 
@@ -199,9 +205,8 @@ final class FactsFixture {
     }
 
     FactsFixture clock(String id, long offsetMs, long errorMs) {
-        offsets.put(id, offsetMs);
-        errors.put(id, errorMs);
-        return this;
+        clocks.put(id, new ClockOffset(offsetMs, errorMs));
+        return node(id, status -> status.setWallTimeMs(NOW_MS + offsetMs));
     }
 
     FactsFixture event(
@@ -231,30 +236,48 @@ final class FactsFixture {
         return this;
     }
 
+    /** Returns the second poll, with the first and the journals as its past. */
     ClusterView view() {
-        return facts().now();
+        ClusterView view = poll(1).after(poll(0), 1000)
+                .withJournals(new CollectedEvents(events, unread, flaws));
+        return readError == null ? view : view.withFailedRead(readError, false);
     }
 
-    ClusterFacts facts() {
-        List<TimedView> all = new ArrayList<>();
-        for (Map<String, ProbeResult> probeResults : polls) {
-            ClusterView view = ClusterView.of(
-                    probeResults.values().stream()
-                            .map(each -> each.status() == null
-                                    ? each
-                                    : each.withStatus(RecordedStatus.complete(each.status())))
-                            .toList(),
-                    maxLag);
-            boolean last = all.size() == polls.size() - 1;
-            all.add(new TimedView(
-                    1_000L * all.size(),
-                    last && readError != null ? view.withFailedRead(readError, false) : view));
-        }
-        List<ClockOffset> clocks = new ArrayList<>();
-        offsets.forEach((id, offset) ->
-                clocks.add(new ClockOffset(id, offset, errors.getOrDefault(id, 1L))));
-        return new ClusterFacts(
-                NOW_MS, all, clocks, new CollectedEvents(events, unread, flaws), maxLag);
+    /** Returns one poll without a past, as {@code status} and {@code health} have it. */
+    ClusterView poll(int poll) {
+        return ClusterView.of(probeResults(poll), maxLag);
+    }
+
+    private List<ProbeResult> probeResults(int poll) {
+        return polls.get(poll).values().stream()
+                .map(each -> each.status() == null
+                        ? each
+                        : ProbeResult.answered(
+                                each.address(),
+                                RecordedStatus.complete(each.status()),
+                                clocks.getOrDefault(each.status().getNode(), EXACT)))
+                .toList();
+    }
+
+    /** Returns the state of a dashboard that has had the same answers. */
+    DashboardState dashboard() {
+        return DashboardState.EMPTY.with(forDashboard(0, events)).with(forDashboard(1, List.of()));
+    }
+
+    Poll forDashboard(int poll, List<NodeEvent> news) {
+        return Poll.of(
+                        null,
+                        NOW_MS + 1000L * poll,
+                        probeResults(poll),
+                        news,
+                        Map.of(),
+                        null,
+                        new TrialRead(readError, false))
+                .withFlaws(flaws);
+    }
+
+    Diagnosis diagnosis() {
+        return Diagnosis.of(NOW_MS, view());
     }
 
     /**
@@ -262,7 +285,7 @@ final class FactsFixture {
      * raftctl can parse.
      */
     List<Finding> findings() {
-        List<Finding> findings = Diagnosis.of(facts()).findings();
+        List<Finding> findings = diagnosis().findings();
         for (Finding finding : findings) {
             String command = new SuggestedCommands(new Raftctl(), null, List.of())
                     .address(finding.next())
@@ -288,11 +311,11 @@ final class FactsFixture {
     }
 
     int exit() {
-        return Diagnosis.of(facts()).result().exit();
+        return diagnosis().result().exit();
     }
 
     Verdict verdict() {
-        return Assessment.of(Diagnosis.of(facts()).view()).verdict();
+        return Assessment.of(view()).verdict();
     }
 
     /** Asserts that exactly one finding has the code, and returns that finding. */

@@ -158,7 +158,7 @@ class HealthCheckTest {
     @Test
     void usesAnswersOfLastPoll() {
         FactsFixture fixture = new FactsFixture().at(0, "n2", Status.Builder::clearLeader);
-        assertThat(fixture.facts().members())
+        assertThat(Answer.members(fixture.view()))
                 .extracting(Answer::name)
                 .containsExactly("n1", "n2", "n3");
         assertThat(fixture.codes()).isEmpty();
@@ -176,7 +176,7 @@ class HealthCheckTest {
                             .getCoordinationBuilder()
                             .setRevision(77));
         }
-        assertThat(Assessment.of(cluster.facts().now()).findings())
+        assertThat(Assessment.of(cluster.poll(1)).findings())
                 .filteredOn(problem -> problem.code().severity() == Severity.ERROR)
                 .hasSize(3)
                 .allSatisfy(problem -> assertThat(Steps.firstCommand(problem.steps()))
@@ -189,7 +189,7 @@ class HealthCheckTest {
         for (String id : List.of("n1", "n2", "n3")) {
             cluster.node(id, status -> status.addAlarms("FILES_LOST").setRepairStuck(true));
         }
-        ClusterView view = cluster.facts().now();
+        ClusterView view = cluster.poll(1);
         assertThat(Assessment.of(view).causes().stream()
                         .flatMap(problem -> Steps.labelled(problem.steps()).stream())
                         .toList()

@@ -64,6 +64,16 @@ class LeadershipCheckTest {
     }
 
     @Test
+    void oneMoreTermIsNoTroubleIfThereWasAlwaysALeader() {
+        FactsFixture fixture = new FactsFixture().all(status -> status.setTerm(6));
+        List<String> ids = List.of("n1", "n2", "n3");
+        ids.forEach(id -> fixture.at(1, id, status -> status.setTerm(7)));
+        assertThat(fixture.codes()).isEmpty();
+        ids.forEach(id -> fixture.at(0, id, status -> status.clearLeader().setRole("follower")));
+        assertThat(fixture.codes()).containsExactly(FindingCode.TERM_RISES);
+    }
+
+    @Test
     void reportsRisingTerm() {
         FactsFixture fixture = new FactsFixture();
         for (String id : List.of("n1", "n2", "n3")) {

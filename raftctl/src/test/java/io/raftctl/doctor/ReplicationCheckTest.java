@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
+import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.SnapshotTransfer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,13 +19,19 @@ class ReplicationCheckTest {
                 .build();
     }
 
+    private static void stall(PeerStatus.Builder peer) {
+        peer.getPaceBuilder().setStalledMs(3000).setLimitMs(2000);
+    }
+
     @Test
     void laggingMemberWithoutProgressIsStalled() {
-        FactsFixture fixture = new FactsFixture().peer("n3", peer -> peer.setMatchIndex(250));
-        assertThat(fixture.codes()).containsExactly(FindingCode.STALLED);
+        FactsFixture fixture =
+                new FactsFixture().peer("n3", peer -> stall(peer.setMatchIndex(250)));
+        assertThat(fixture.codes()).containsExactly(FindingCode.STALLED, FindingCode.NO_SPARE);
         Finding finding = fixture.finding(FindingCode.STALLED);
-        assertThat(finding.message()).isEqualTo("n3 is 50 entries behind; it received none in 1 s");
-        assertThat(finding.next()).hasToString("raftctl wait caught-up=n3");
+        assertThat(finding.message())
+                .isEqualTo("n3 answers the leader, but has stored no entry for 3 s");
+        assertThat(finding.evidence()).containsEntry("lagEntries", 50L);
     }
 
     @Test
@@ -44,9 +51,10 @@ class ReplicationCheckTest {
     /** Match indexes from different terms cannot be compared. */
     @Test
     void reportsNoStallAcrossTermChange() {
-        FactsFixture fixture = new FactsFixture().peer("n3", peer -> peer.setMatchIndex(250));
+        FactsFixture fixture = new FactsFixture()
+                .peer("n3", peer -> peer.setMatchIndex(250).setTransfer(transfer(300)));
         for (String id : List.of("n1", "n2", "n3")) {
-            fixture.at(0, id, status -> status.setTerm(6));
+            fixture.at(0, id, status -> status.setTerm(5));
         }
         assertThat(fixture.codes()).containsExactly(FindingCode.TERM_RISES);
     }
@@ -75,7 +83,9 @@ class ReplicationCheckTest {
         assertThat(fixture.finding(FindingCode.LEARNER_BEHIND).message())
                 .isEqualTo("n4 is 150 entries behind; it received 50 in 1 s");
         assertThat(fixture.maxLag(150).codes()).isEmpty();
-        assertThat(fixture.peer(0, "n4", peer -> peer.setMatchIndex(150)).codes())
+        assertThat(fixture.maxLag(100)
+                        .peer("n4", peer -> stall(peer.setMatchIndex(150)))
+                        .codes())
                 .containsExactly(FindingCode.STALLED);
     }
 

@@ -246,8 +246,8 @@ class LayeringTest {
             Map.entry(
                     OFFLINE, Set.of(ACCOUNTS, RAFT, NODE, STORAGE, KV, WORK, FILES, PROTOCOL, CLI)),
             Map.entry(TIMELINE, Set.of()),
-            Map.entry(VIEW, Set.of(CLIENT, PROTOCOL)),
-            Map.entry(DIAGNOSIS, Set.of(VIEW, CLIENT, PROTOCOL, OUTPUT, FILES, TLS)),
+            Map.entry(VIEW, Set.of(TIMELINE, CLIENT, PROTOCOL)),
+            Map.entry(DIAGNOSIS, Set.of(VIEW, TIMELINE, CLIENT, PROTOCOL, OUTPUT, FILES, TLS)),
             Map.entry(PROCESS, Set.of(CLI, FILES, PROTOCOL, SIGNALS)),
             Map.entry(
                     DASHBOARD_UI,

@@ -7,6 +7,7 @@ import io.raftctl.dashboard.RecordedStatus;
 import io.raftctl.diagnosis.Assessment;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
+import io.raftctl.view.ClockOffset;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.ProbeResult;
 import io.raftd.metrics.DurationBuckets;
@@ -344,7 +345,9 @@ class HealthAlertsTest {
             List<ProbeResult> probeResults = all.stream()
                     .map(node -> isUp(node)
                             ? ProbeResult.answered(
-                                    node.getAddress(), RecordedStatus.complete(node.build()), 0)
+                                    node.getAddress(),
+                                    RecordedStatus.complete(node.build()),
+                                    new ClockOffset(0, 1))
                             : ProbeResult.of(node.getAddress(), Advice.of("connection refused")))
                     .toList();
             return ClusterView.of(probeResults, 10_000);

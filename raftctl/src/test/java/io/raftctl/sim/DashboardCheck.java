@@ -130,9 +130,9 @@ final class DashboardCheck {
         }
     }
 
-    /** Returns what the screen says about the present. */
+    /** Returns what the screen says about the present. A new dashboard has no earlier polls. */
     private static List<String> shown(DashboardState state) {
-        ClusterView view = view(state);
+        ClusterView view = view(state).with(ClusterView.Probes.NONE.past());
         List<String> facts = new ArrayList<>();
         Assessment assessment = Assessment.of(view);
         facts.add(

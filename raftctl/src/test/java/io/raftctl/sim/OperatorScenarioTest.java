@@ -57,6 +57,20 @@ class OperatorScenarioTest {
         assertThat(truth.voters()).map(truth::machine).contains(n3, n4);
     }
 
+    /** At times the nodes answer with digests for different indexes. */
+    @Test
+    void doctorNeverWaitsOnAHealthyClusterUnderLoad() {
+        writer.load(SECOND / 3000, 10);
+        world.run(SECOND);
+        for (int i = 0; i < 100; i++) {
+            world.run(SECOND / 100);
+            Workstation.Result doctor = raftctl.run("doctor");
+            assertThat(world.events().now() - doctor.startedAt())
+                    .as("%s", doctor)
+                    .isLessThan(SECOND / 2);
+        }
+    }
+
     @Test
     void pauseRightAfterAStartIsRecorded() {
         n3.kill();

@@ -2,6 +2,7 @@ package io.raftd.assembly;
 
 import io.raftd.metrics.Histogram;
 import io.raftd.metrics.Rate;
+import io.raftd.node.Checkpoint;
 import io.raftd.node.Node;
 import io.raftd.node.port.LinkStatus;
 import io.raftd.protocol.wire.Incident;
@@ -152,6 +153,11 @@ final class NodeGauges implements Gauges, Consumer<Event> {
     @Override
     public long overdueEntries() {
         return node.get().overdueEntries();
+    }
+
+    @Override
+    public List<Checkpoint> checkpoints() {
+        return node.get().checkpoints();
     }
 
     @Override

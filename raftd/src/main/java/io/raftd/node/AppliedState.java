@@ -84,8 +84,8 @@ final class AppliedState {
         return digestBeforeBarrier;
     }
 
-    Checkpoint checkpoint() {
-        return checkpoints.chosen();
+    Checkpoints checkpoints() {
+        return checkpoints;
     }
 
     /** Returns whether committed entries wait for the next turn. */

@@ -3,6 +3,7 @@ package io.raftd.node;
 import static java.lang.Long.numberOfTrailingZeros;
 
 import java.util.ArrayDeque;
+import java.util.List;
 
 /**
  * Chooses a checkpoint that busy nodes share even if they are scraped a minute apart: of the last
@@ -22,6 +23,11 @@ final class Checkpoints {
 
     Checkpoint chosen() {
         return candidates.isEmpty() ? Checkpoint.NONE : candidates.getFirst();
+    }
+
+    /** Returns the chosen checkpoint, followed by those that may be chosen later. */
+    List<Checkpoint> candidates() {
+        return List.copyOf(candidates);
     }
 
     void clear() {

@@ -467,7 +467,12 @@ public final class Node {
 
     /** Returns the digest that monitoring compares with those of the other nodes. */
     public Checkpoint checkpoint() {
-        return cluster == null ? Checkpoint.NONE : cluster.machine.checkpoint();
+        return cluster == null ? Checkpoint.NONE : cluster.machine.checkpoints().chosen();
+    }
+
+    /** Returns the digests that raftctl compares with those of the other nodes, oldest first. */
+    public List<Checkpoint> checkpoints() {
+        return cluster == null ? List.of() : cluster.machine.checkpoints().candidates();
     }
 
     /** Returns how many committed entries this node has not applied, or 0 if it keeps up. */

@@ -16,6 +16,7 @@ import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.Transaction;
 import io.raftd.names.MemberState;
+import io.raftd.node.Checkpoint;
 import io.raftd.node.LostFiles;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.LogPosition;
@@ -383,6 +384,11 @@ final class ServerFixture {
         @Override
         public Status.Campaign campaign() {
             return Status.Campaign.newBuilder().setAttempt(4).build();
+        }
+
+        @Override
+        public List<Checkpoint> checkpoints() {
+            return List.of();
         }
 
         @Override

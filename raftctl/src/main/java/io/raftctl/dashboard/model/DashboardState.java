@@ -1,5 +1,6 @@
 package io.raftctl.dashboard.model;
 
+import io.raftctl.events.timeline.CollectedEvents;
 import io.raftctl.events.timeline.ElectionHistory;
 import io.raftctl.events.timeline.HealedSplit;
 import io.raftctl.events.timeline.LeaderChange;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param polledMs the time of the latest poll, or null before the first poll
  * @param answeredMs the last time that any node answered, or the time of the first poll if no node
  *     has answered yet
- * @param polled the cluster view from the latest poll, or null before the first poll
+ * @param polled the cluster view from the latest poll, with its past, or null before the first poll
  * @param answered the cluster view from the last poll that got an answer, or null if no node has
  *     answered yet
  * @param clusterId the last cluster that a poll has found, or null
@@ -174,7 +176,7 @@ public record DashboardState(
                                 .flatMap(node -> Stream.ofNullable(node.seenMs()))
                                 .max(Long::compare)
                                 .orElse(answeredMs),
-                cluster,
+                withPast(poll, all),
                 anyAnswer ? cluster : answered,
                 cluster.clusterId() == null ? clusterId : cluster.clusterId(),
                 next,
@@ -186,6 +188,33 @@ public record DashboardState(
                 observations.with(poll, nodes, next),
                 locks.updated(poll.locks()),
                 activities.with(poll, next));
+    }
+
+    /**
+     * Returns the poll's view with the journals and the earlier polls, as {@code doctor} has it.
+     */
+    private ClusterView withPast(Poll poll, List<NodeEvent> all) {
+        ClusterView view = poll.cluster()
+                .withJournals(new CollectedEvents(ofPresentJournals(all), List.of(), poll.flaws()));
+        // A node whose status is old would seem to have made no progress.
+        if (polled == null || polledMs == null || view.nodes().stream().anyMatch(poll::isLate)) {
+            return view;
+        }
+        return view.after(polled, Math.max(0, poll.timeMs() - polledMs));
+    }
+
+    /** Leaves out the events from before a node got a new disk, and so a new journal. */
+    private static List<NodeEvent> ofPresentJournals(List<NodeEvent> events) {
+        Map<String, List<NodeEvent>> journals = new TreeMap<>();
+        for (NodeEvent event : events) {
+            List<NodeEvent> journal =
+                    journals.computeIfAbsent(event.node(), _ -> new ArrayList<>());
+            if (event.seq() == 1) {
+                journal.clear();
+            }
+            journal.add(event);
+        }
+        return journals.values().stream().flatMap(List::stream).toList();
     }
 
     private List<PerformanceSample> samplesWith(PerformanceSample newest) {

@@ -1,6 +1,7 @@
 package io.raftctl.dashboard.model;
 
 import io.raftctl.diagnosis.ZoneReport;
+import io.raftctl.view.ClockOffset;
 import io.raftctl.view.NodeView;
 import io.raftd.client.Contact;
 import io.raftd.protocol.wire.Status;
@@ -58,8 +59,8 @@ public record NodeState(
 
     /** Returns how far the node's clock is ahead of this machine's, or 0 if that is unknown. */
     long aheadMs() {
-        Long ms = view.clockOffsetMs();
-        return ms == null || Math.abs(ms) < MIN_SKEW_MS ? 0 : ms;
+        ClockOffset clock = view.clock();
+        return clock == null || Math.abs(clock.ms()) < MIN_SKEW_MS ? 0 : clock.ms();
     }
 
     /** Returns this state with an answer that is so much older than its poll. */

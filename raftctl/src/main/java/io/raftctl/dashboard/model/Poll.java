@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *     {@code logs} and {@code readError}
  * @param events the events that the nodes have recorded since the previous poll, in order. In the
  *     first poll, this list holds each node's most recent events.
+ * @param flaws descriptions of any damage in the journals, by node id
  * @param logs the last log entries of each node that answered, by node id
  * @param logDenial why the user may not read the logs, or null
  * @param readUs the latency of a linearizable read, or null if no read was served
@@ -36,6 +37,7 @@ public record Poll(
         List<ProbeResult> probeResults,
         ClusterView cluster,
         List<NodeEvent> events,
+        Map<String, List<String>> flaws,
         Map<String, RecentEntries> logs,
         @Nullable String logDenial,
         @Nullable Long readUs,
@@ -72,6 +74,7 @@ public record Poll(
                 probeResults,
                 checkLogs(cluster, logs),
                 events,
+                Map.of(),
                 logs,
                 null,
                 readUs,
@@ -87,6 +90,7 @@ public record Poll(
                 probeResults,
                 cluster,
                 events,
+                flaws,
                 logs,
                 logDenial,
                 readUs,
@@ -108,6 +112,7 @@ public record Poll(
                 probeResults,
                 cluster,
                 events,
+                flaws,
                 logs,
                 logDenial,
                 readUs,
@@ -124,8 +129,25 @@ public record Poll(
                 probeResults,
                 cluster,
                 events,
+                flaws,
                 logs,
                 denial,
+                readUs,
+                readError,
+                locks,
+                activity,
+                lateMs);
+    }
+
+    public Poll withFlaws(Map<String, List<String>> damage) {
+        return new Poll(
+                timeMs,
+                probeResults,
+                cluster,
+                events,
+                damage,
+                logs,
+                logDenial,
                 readUs,
                 readError,
                 locks,

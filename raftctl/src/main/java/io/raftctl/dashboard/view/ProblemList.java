@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The panel "Problems" of the dashboard's Overview. It lists the worst problem first, and shows the
- * operator's next step below each problem. The warnings of {@code doctor} follow. It also says what
- * the autopilot does.
+ * The panel "Problems" of the dashboard's Overview. It lists the errors and warnings that
+ * {@code doctor} finds, the worst first, and shows the operator's next step below each. It also
+ * says what the autopilot does.
  */
 final class ProblemList {
     /** The rows for a message, one line of its meaning, and its step. */
@@ -33,8 +33,7 @@ final class ProblemList {
         this.state = state;
         ClusterView view = Objects.requireNonNull(state.polled());
         Assessment findings = Assessment.of(view, mayChange, this::silentMs);
-        problems = Stream.concat(findings.causes().stream(), findings.warnings().stream())
-                .toList();
+        problems = findings.problems();
         List<String> advice =
                 problems.stream().flatMap(problem -> problem.meaning().stream()).toList();
         notes = Stream.concat(

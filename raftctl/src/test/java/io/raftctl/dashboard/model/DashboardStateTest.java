@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.lock.LockSurvey;
 import io.raftctl.log.RecentEntries;
+import io.raftctl.view.ClockOffset;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.ProbeResult;
 import io.raftd.protocol.Uuids;
@@ -34,7 +35,7 @@ class DashboardStateTest {
                     .setDisk(Uuids.bytes(new UUID(1, i)))
                     .setAddress("h:" + i));
         }
-        return ProbeResult.answered("h:" + node, status.build(), 0);
+        return ProbeResult.answered("h:" + node, status.build(), new ClockOffset(0, 1));
     }
 
     private static ProbeResult silent(int node) {
@@ -52,6 +53,7 @@ class DashboardStateTest {
                 List.of(probeResults),
                 view,
                 events,
+                Map.of(),
                 Map.of(),
                 null,
                 5L,
@@ -154,6 +156,7 @@ class DashboardStateTest {
                 List.of(),
                 all,
                 List.of(),
+                Map.of(),
                 logs,
                 null,
                 null,

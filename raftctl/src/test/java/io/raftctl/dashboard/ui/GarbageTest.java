@@ -17,6 +17,7 @@ import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.lock.LockSurvey;
 import io.raftctl.log.EntryValues;
 import io.raftctl.log.RecentEntries;
+import io.raftctl.view.ClockOffset;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.Lease;
 import io.raftctl.view.NodeView;
@@ -168,6 +169,7 @@ class GarbageTest {
                 List.of(),
                 view,
                 events,
+                Map.of(NASTY, List.of(NASTY)),
                 logs,
                 NASTY,
                 Long.MAX_VALUE,
@@ -180,7 +182,8 @@ class GarbageTest {
     private static ClusterView view(List<NodeView> nodes, @Nullable String leader) {
         return new ClusterView(
                 null,
-                new ClusterView.Probes(NASTY.repeat(30), false, null),
+                new ClusterView.Probes(
+                        NASTY.repeat(30), false, null, ClusterView.Probes.NONE.past()),
                 leader,
                 leader == null ? null : Long.MAX_VALUE,
                 null,
@@ -225,7 +228,7 @@ class GarbageTest {
                 name,
                 new NodeView.Progress(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, false),
                 new NodeView.Transfer(name, Long.MAX_VALUE, 0, Long.MAX_VALUE),
-                Long.MIN_VALUE,
+                new ClockOffset(Long.MIN_VALUE, 1),
                 Contact.DIRECT,
                 null,
                 false,

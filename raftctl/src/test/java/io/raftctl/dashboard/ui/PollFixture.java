@@ -8,6 +8,7 @@ import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.log.EntryValues;
 import io.raftctl.log.RecentEntries;
+import io.raftctl.view.ClockOffset;
 import io.raftctl.view.ProbeResult;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
@@ -323,7 +324,7 @@ final class PollFixture {
                             ? ProbeResult.answered(
                                     status.getAddress(),
                                     RecordedStatus.complete(status.build()),
-                                    skews.getOrDefault(node, 3L))
+                                    new ClockOffset(skews.getOrDefault(node, 3L), 1))
                             : ProbeResult.of(status.getAddress(), Advice.of(error)));
         });
         return probeResults;

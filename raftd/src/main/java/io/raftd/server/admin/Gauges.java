@@ -1,5 +1,6 @@
 package io.raftd.server.admin;
 
+import io.raftd.node.Checkpoint;
 import io.raftd.node.port.LinkStatus;
 import io.raftd.protocol.wire.Incident;
 import io.raftd.protocol.wire.Joiner;
@@ -45,6 +46,9 @@ public interface Gauges {
 
     /** Returns how many committed entries the node has not applied, or 0 if it keeps up. */
     long overdueEntries();
+
+    /** Returns recent digests of the state that other nodes are likely to have too. */
+    List<Checkpoint> checkpoints();
 
     /** Returns the rate of reads and writes over the last few seconds. */
     double opsPerSecond();

@@ -5,6 +5,7 @@ import io.raftd.capacity.clients.ClientTable;
 import io.raftd.capacity.clients.Pools;
 import io.raftd.names.AlarmCode;
 import io.raftd.names.NodeRole;
+import io.raftd.node.Checkpoint;
 import io.raftd.node.FeatureLevelSupport;
 import io.raftd.node.LostFiles;
 import io.raftd.node.NodeStatus;
@@ -446,6 +447,11 @@ public final class StatusReport {
                         .setKind(WireAdvice.encode(problem.kind()))
                         .setCause(problem.cause())
                         .setDownMs(gauges.links().downMs(peer.replica())));
+        for (Checkpoint checkpoint : gauges.checkpoints()) {
+            status.addCheckpointsBuilder()
+                    .setIndex(checkpoint.index())
+                    .setDigest(checkpoint.digest());
+        }
         housekeeping.backups().describe(status);
         gauges.describeDisk(status);
         Long fsyncP99Us = gauges.fsyncP99Us();

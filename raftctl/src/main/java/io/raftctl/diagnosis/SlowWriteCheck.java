@@ -1,14 +1,12 @@
-package io.raftctl.doctor;
+package io.raftctl.diagnosis;
 
-import io.raftctl.diagnosis.Finding;
-import io.raftctl.diagnosis.FindingCode;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.events.timeline.SlowWriteText;
+import io.raftctl.view.ClusterView;
 import io.raftd.names.EventType;
 import io.raftd.text.ManualAction;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,21 +16,20 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * A check of {@code raftctl doctor} that summarizes the slow writes of the last ten minutes. Nodes
- * record slow writes as {@code slow_write} events. Each event names the slowest step of the write,
- * such as the fsync, and the node on which that step ran. This check groups the events by step and
- * node, and reports each group that has more than one slow write. Waiting for an earlier fsync has
- * the same cause as the fsync itself, so those two steps form one group. So do the waits for the
- * event loop.
+ * Summarizes the slow writes of the last ten minutes. Nodes record slow writes as
+ * {@code slow_write} events. Each event names the slowest step of the write, such as the fsync, and
+ * the node on which that step ran. This check groups the events by step and node, and reports each
+ * group that has more than one slow write. Waiting for an earlier fsync has the same cause as the
+ * fsync itself, so those two steps form one group. So do the waits for the event loop.
  */
-final class SlowWriteCheck implements DoctorCheck {
+final class SlowWriteCheck implements Rule {
     private static final long RECENT_MS = Duration.ofMinutes(10).toMillis();
 
     @Override
-    public List<Finding> examine(ClusterFacts facts) {
+    public List<Finding> examine(ClusterView view) {
         Map<String, List<NodeEvent>> byCause = new TreeMap<>();
-        for (NodeEvent event : facts.journals().events()) {
-            if (event.is(EventType.SLOW_WRITE) && JournalCheck.ageMs(facts, event) <= RECENT_MS) {
+        for (NodeEvent event : view.past().journals().events()) {
+            if (event.is(EventType.SLOW_WRITE) && JournalCheck.ageMs(view, event) <= RECENT_MS) {
                 byCause.computeIfAbsent(
                                 event.stepNode() + " " + causingStep(event),
                                 cause -> new ArrayList<>())
@@ -43,7 +40,7 @@ final class SlowWriteCheck implements DoctorCheck {
         return byCause.values().stream()
                 .filter(events -> writes(events) > 1)
                 .sorted(Comparator.comparingLong(SlowWriteCheck::writes).reversed())
-                .map(events -> summary(facts, events))
+                .map(events -> summary(view, events))
                 .toList();
     }
 
@@ -68,7 +65,7 @@ final class SlowWriteCheck implements DoctorCheck {
         return events.stream().mapToLong(SlowWriteText::count).sum();
     }
 
-    private static Finding summary(ClusterFacts facts, List<NodeEvent> events) {
+    private static Finding summary(ClusterView view, List<NodeEvent> events) {
         List<NodeEvent> clearest = clearest(events);
         String step = String.valueOf(clearest.getFirst().step());
         String node = String.valueOf(events.getFirst().stepNode());
@@ -78,7 +75,7 @@ final class SlowWriteCheck implements DoctorCheck {
                 .toList()
                 .get((clearest.size() - 1) / 2);
         long ageMs = events.stream()
-                .mapToLong(event -> JournalCheck.ageMs(facts, event))
+                .mapToLong(event -> JournalCheck.ageMs(view, event))
                 .min()
                 .orElseThrow();
         return Finding.of(

@@ -1,8 +1,5 @@
-package io.raftctl.doctor;
+package io.raftctl.diagnosis;
 
-import io.raftctl.diagnosis.Answer;
-import io.raftctl.diagnosis.Finding;
-import io.raftctl.diagnosis.FindingCode;
 import io.raftctl.view.ClusterView;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Status;
@@ -15,29 +12,28 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A check of {@code raftctl doctor} that finds configurations which still differ after a second.
- */
-final class ConfigurationCheck implements DoctorCheck {
-    @Override
-    public List<Finding> examine(ClusterFacts facts) {
+/** Finds configurations that still differ, or are still joint, after a second. */
+final class ConfigurationCheck {
+    private ConfigurationCheck() {}
+
+    static List<Finding> of(Comparison polls) {
         List<Finding> findings = new ArrayList<>();
-        for (Answer member : facts.members()) {
-            String difference = difference(facts, member);
+        for (Answer member : polls.members()) {
+            String difference = difference(polls, member);
             if (difference != null) {
-                findings.add(otherConfiguration(facts, member, difference));
+                findings.add(otherConfiguration(polls, member, difference));
             }
         }
-        if (staysJoint(facts)) {
+        if (staysJoint(polls)) {
             findings.add(Finding.of(
                             FindingCode.STAYS_JOINT,
                             List.of(),
                             "a member change is still in progress after "
-                                    + Phrases.duration(facts.elapsedMs()),
+                                    + Phrases.duration(polls.elapsedMs()),
                             Step.run("member", "list"))
                     .explained("It needs a majority of both the old and the new voters.")
-                    .with("configIndex", Objects.requireNonNull(facts.now().configIndex()))
-                    .with("elapsedMs", facts.elapsedMs()));
+                    .with("configIndex", Objects.requireNonNull(polls.now().configIndex()))
+                    .with("elapsedMs", polls.elapsedMs()));
         }
         return findings;
     }
@@ -47,10 +43,10 @@ final class ConfigurationCheck implements DoctorCheck {
      * configuration that appeared after the first poll is ignored, because it may not have reached
      * every member yet. A damaged node has read none.
      */
-    private static @Nullable String difference(ClusterFacts facts, Answer member) {
-        Long first = facts.first().configIndex();
-        Long now = facts.now().configIndex();
-        Status before = facts.statusBefore(member.node());
+    private static @Nullable String difference(Comparison polls, Answer member) {
+        Long first = polls.first().configIndex();
+        Long now = polls.now().configIndex();
+        Status before = polls.statusBefore(member.node());
         long memberIndex = member.status().getConfigIndex();
         if (first == null || now == null || before == null || member.node().isDamaged()) {
             return null;
@@ -58,10 +54,10 @@ final class ConfigurationCheck implements DoctorCheck {
         if (memberIndex < first || memberIndex > now && before.getConfigIndex() > first) {
             return " has the member list of index " + memberIndex + ", not " + now;
         }
-        Answer leader = facts.leader();
+        Status leader = polls.leader();
         boolean same = leader == null
                 || memberIndex != now
-                || voters(member.status()).equals(voters(leader.status()));
+                || voters(member.status()).equals(voters(leader));
         return same ? null : " and the leader list different voters at index " + memberIndex;
     }
 
@@ -71,7 +67,7 @@ final class ConfigurationCheck implements DoctorCheck {
                 .collect(Collectors.toSet());
     }
 
-    private static Finding otherConfiguration(ClusterFacts facts, Answer member, String what) {
+    private static Finding otherConfiguration(Comparison polls, Answer member, String what) {
         return Finding.of(
                         FindingCode.OTHER_CONFIGURATION,
                         member.name(),
@@ -79,7 +75,7 @@ final class ConfigurationCheck implements DoctorCheck {
                         Step.run("-e", member.node().actualAddress(), "member", "list"))
                 .groupedBy(member.status().getConfigIndex())
                 .with("configIndex", member.status().getConfigIndex())
-                .with("leaderConfigIndex", Objects.requireNonNull(facts.now().configIndex()))
+                .with("leaderConfigIndex", Objects.requireNonNull(polls.now().configIndex()))
                 .with(
                         "voters",
                         member.status().getVotersList().stream()
@@ -87,9 +83,9 @@ final class ConfigurationCheck implements DoctorCheck {
                                 .toList());
     }
 
-    private static boolean staysJoint(ClusterFacts facts) {
-        ClusterView before = facts.first();
-        ClusterView now = facts.now();
+    private static boolean staysJoint(Comparison polls) {
+        ClusterView before = polls.first();
+        ClusterView now = polls.now();
         return before.joint()
                 && now.joint()
                 && Objects.equals(before.configIndex(), now.configIndex());

@@ -1,16 +1,10 @@
-package io.raftctl.events;
+package io.raftctl.events.timeline;
 
-import io.raftctl.cli.Globals;
-import io.raftctl.events.timeline.NodeEvent;
-
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
- * The full contents of the event journals of all reachable nodes.
+ * What has been read from the event journals of the nodes.
  *
  * @param events the events, unordered
  * @param unread the journals that could not be read at all
@@ -40,18 +34,5 @@ public record CollectedEvents(
         events = List.copyOf(events);
         unread = List.copyOf(unread);
         flaws = Map.copyOf(flaws);
-    }
-
-    /** Reads the journals of all nodes that answer within the timeout. */
-    public static CollectedEvents of(Globals globals, Duration timeout) {
-        try (RemoteJournals journals =
-                new RemoteJournals(globals.clients().create(), timeout, timeout)) {
-            Journals.Batch batch = journals.next();
-            Map<String, List<String>> flaws = new TreeMap<>();
-            for (Journals.Flaw flaw : batch.flaws()) {
-                flaws.computeIfAbsent(flaw.source(), node -> new ArrayList<>()).add(flaw.text());
-            }
-            return new CollectedEvents(batch.found(), batch.unread(), flaws);
-        }
     }
 }

@@ -1,45 +1,40 @@
-package io.raftctl.doctor;
+package io.raftctl.diagnosis;
 
-import io.raftctl.diagnosis.Answer;
-import io.raftctl.diagnosis.Finding;
-import io.raftctl.diagnosis.FindingCode;
-import io.raftctl.events.CollectedEvents;
+import io.raftctl.events.timeline.CollectedEvents;
 import io.raftctl.events.timeline.NodeEvent;
+import io.raftctl.view.ClusterView;
 import io.raftd.names.EventType;
 import io.raftd.text.HostPort;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/**
- * A check of {@code raftctl doctor} that searches the nodes' event journals for recent disk faults
- * and reports journals that are damaged or could not be read.
- */
-final class JournalCheck implements DoctorCheck {
+/** Finds recent disk faults in the event journals, and journals that are damaged or unread. */
+final class JournalCheck implements Rule {
     private static final long HOUR_MS = Duration.ofHours(1).toMillis();
 
     @Override
-    public List<Finding> examine(ClusterFacts facts) {
+    public List<Finding> examine(ClusterView view) {
         List<Finding> findings = new ArrayList<>();
-        faults(facts, findings);
-        unread(facts, findings);
-        flaws(facts, findings);
+        faults(view, findings);
+        unread(view, findings);
+        flaws(view, findings);
         return findings;
     }
 
-    private static void faults(ClusterFacts facts, List<Finding> findings) {
+    private static void faults(ClusterView view, List<Finding> findings) {
         Map<String, NodeEvent> last = new TreeMap<>();
-        for (NodeEvent event : facts.journals().events()) {
+        for (NodeEvent event : view.past().journals().events()) {
             // A damaged snapshot has an alarm, which lasts as long.
             if (event.is(EventType.STORAGE_FAULT)
                     && !"snapshot_damaged".equals(event.storageFault())
-                    && ageMs(facts, event) <= HOUR_MS) {
+                    && ageMs(view, event) <= HOUR_MS) {
                 last.merge(
                         event.node() + " " + event.storageFault(),
                         event,
@@ -48,7 +43,7 @@ final class JournalCheck implements DoctorCheck {
         }
         last.values().forEach(fault -> {
             String node = fault.node();
-            boolean recovered = facts.journals().events().stream()
+            boolean recovered = view.past().journals().events().stream()
                     .anyMatch(event -> event.is(EventType.STORAGE_RECOVERED)
                             && Objects.equals(event.storageFault(), fault.storageFault())
                             && event.node().equals(node)
@@ -60,7 +55,7 @@ final class JournalCheck implements DoctorCheck {
                                     + ("files_lost".equals(fault.storageFault())
                                             ? " lost files "
                                             : " had a disk error ")
-                                    + Phrases.duration(ageMs(facts, fault)) + " ago"
+                                    + Phrases.duration(ageMs(view, fault)) + " ago"
                                     + (recovered ? " and has recovered: " : ": ")
                                     + fault.message(),
                             Step.run(
@@ -71,26 +66,29 @@ final class JournalCheck implements DoctorCheck {
                                     "storage_fault,storage_recovered"))
                     .groupedBy(
                             "files_lost".equals(fault.storageFault()),
-                            Phrases.duration(ageMs(facts, fault)),
+                            Phrases.duration(ageMs(view, fault)),
                             fault.message())
                     .with("kind", String.valueOf(fault.storageFault()))
-                    .with("ageMs", ageMs(facts, fault)));
+                    .with("ageMs", ageMs(view, fault)));
         });
     }
 
-    /** Returns the event's age, corrected for the clock offset of its node. */
-    static long ageMs(ClusterFacts facts, NodeEvent event) {
-        long offset = facts.clocks().stream()
-                .filter(clock -> clock.node().equals(event.node()))
-                .mapToLong(ClockOffset::offsetMs)
+    /**
+     * Returns an event's age by the clock of its own node. If that node has not answered, the event
+     * counts as infinitely old.
+     */
+    static long ageMs(ClusterView view, NodeEvent event) {
+        return view.nodes().stream()
+                .flatMap(node -> Stream.ofNullable(node.status()))
+                .filter(status -> status.getNode().equals(event.node()))
+                .mapToLong(status -> Math.max(0, status.getWallTimeMs() - event.timeMs()))
                 .findFirst()
-                .orElse(0);
-        return Math.max(0, facts.timeMs() + offset - event.timeMs());
+                .orElse(Long.MAX_VALUE);
     }
 
-    private static void unread(ClusterFacts facts, List<Finding> findings) {
-        for (CollectedEvents.Unread unread : facts.journals().unread()) {
-            for (Answer member : facts.members()) {
+    private static void unread(ClusterView view, List<Finding> findings) {
+        for (CollectedEvents.Unread unread : view.past().journals().unread()) {
+            for (Answer member : Answer.members(view)) {
                 if (HostPort.same(unread.place(), member.node().address())) {
                     findings.add(Finding.of(
                                     FindingCode.JOURNAL_UNREAD,
@@ -105,8 +103,9 @@ final class JournalCheck implements DoctorCheck {
         }
     }
 
-    private static void flaws(ClusterFacts facts, List<Finding> findings) {
-        facts.journals()
+    private static void flaws(ClusterView view, List<Finding> findings) {
+        view.past()
+                .journals()
                 .flaws()
                 .forEach((node, flaws) -> findings.add(Finding.of(
                                 FindingCode.JOURNAL_FLAWED,

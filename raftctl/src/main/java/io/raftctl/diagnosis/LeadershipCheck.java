@@ -1,8 +1,6 @@
-package io.raftctl.doctor;
+package io.raftctl.diagnosis;
 
-import io.raftctl.diagnosis.Answer;
-import io.raftctl.diagnosis.Finding;
-import io.raftctl.diagnosis.FindingCode;
+import io.raftctl.view.ClusterView;
 import io.raftd.names.NodeRole;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.ManualAction;
@@ -16,27 +14,24 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A check of {@code raftctl doctor}. It verifies that all members agree on the leader and the term,
- * and that the term is stable.
- */
-final class LeadershipCheck implements DoctorCheck {
+/** Finds members that disagree on the leader or the term, and a term that keeps rising. */
+final class LeadershipCheck {
     private static final Step HISTORY = Step.run("elections", "history", "--since", "10m");
 
-    @Override
-    public List<Finding> examine(ClusterFacts facts) {
+    private LeadershipCheck() {}
+
+    static List<Finding> of(Comparison polls) {
         List<Finding> findings = new ArrayList<>();
-        twoInOneTerm(facts, findings);
-        Answer leader = facts.leader();
+        Status leader = polls.leader();
         if (leader != null) {
-            for (Answer member : facts.members()) {
-                Finding disagreement = disagreement(leader.status(), member);
+            for (Answer member : polls.members()) {
+                Finding disagreement = disagreement(leader, member);
                 if (disagreement != null && !member.node().hasLostDirectory()) {
                     findings.add(disagreement);
                 }
             }
         }
-        risingTerm(facts, findings);
+        risingTerm(polls, findings);
         return findings;
     }
 
@@ -44,10 +39,10 @@ final class LeadershipCheck implements DoctorCheck {
      * Checks Election Safety (Raft dissertation, 3.6.3): each term has at most one leader. The
      * check covers the answers of all members in all polls.
      */
-    private static void twoInOneTerm(ClusterFacts facts, List<Finding> findings) {
+    static List<Finding> twoInOneTerm(Comparison polls) {
         Map<Long, TreeSet<String>> leaders = new TreeMap<>();
-        for (TimedView poll : facts.polls()) {
-            for (Answer member : Answer.members(poll.view())) {
+        for (ClusterView poll : Comparison.allPolls(polls.now())) {
+            for (Answer member : Answer.members(poll)) {
                 String leader = followed(member.status());
                 if (!leader.isEmpty()) {
                     leaders.computeIfAbsent(member.status().getTerm(), term -> new TreeSet<>())
@@ -55,6 +50,7 @@ final class LeadershipCheck implements DoctorCheck {
                 }
             }
         }
+        List<Finding> findings = new ArrayList<>();
         leaders.forEach((term, names) -> {
             if (names.size() > 1) {
                 findings.add(Finding.of(
@@ -66,6 +62,7 @@ final class LeadershipCheck implements DoctorCheck {
                         .with("leaders", List.copyOf(names)));
             }
         });
+        return findings;
     }
 
     private static String followed(Status status) {
@@ -113,20 +110,22 @@ final class LeadershipCheck implements DoctorCheck {
                         .with("leaderTerm", leader.getTerm());
     }
 
-    private static void risingTerm(ClusterFacts facts, List<Finding> findings) {
-        Long before = highest(Answer.members(facts.first()));
-        Long now = highest(facts.members());
-        if (before != null && now != null && now > before) {
+    private static void risingTerm(Comparison polls, List<Finding> findings) {
+        Long before = highest(Answer.members(polls.first()));
+        Long now = highest(polls.members());
+        // One step from a leader to the next is a transfer of leadership, and is over.
+        int usual = polls.first().leaderNode() != null && polls.leader() != null ? 1 : 0;
+        if (before != null && now != null && now - before > usual) {
             findings.add(Finding.of(
                             FindingCode.TERM_RISES,
                             List.of(),
                             "the term rose from " + before + " to " + now + " in "
-                                    + Phrases.duration(facts.elapsedMs())
+                                    + Phrases.duration(polls.elapsedMs())
                                     + ": elections are in progress",
                             HISTORY)
                     .with("termBefore", before)
                     .with("term", now)
-                    .with("elapsedMs", facts.elapsedMs()));
+                    .with("elapsedMs", polls.elapsedMs()));
         }
     }
 
