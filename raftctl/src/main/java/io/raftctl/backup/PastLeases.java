@@ -4,7 +4,6 @@ import io.raftctl.cli.CodedException;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
-import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.KeyTally;
@@ -38,7 +37,7 @@ public final class PastLeases {
     public void advance(long index) {
         long first = replay.index();
         try (ProgressReporter progress = globals.progress()) {
-            replay.advance(index, log::records, reached -> {
+            replay.advance(index, log, reached -> {
                 Failure.checkInterrupted();
                 progress.show(reached - first, index - first, "Replaying entry " + (reached + 1));
             });

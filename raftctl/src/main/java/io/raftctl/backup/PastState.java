@@ -1,10 +1,9 @@
 package io.raftctl.backup;
 
+import io.raftctl.backup.ClusterLog.Retained;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
-import io.raftctl.cluster.ClusterLog;
-import io.raftctl.cluster.ClusterLog.Retained;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.ArchiveSource;
 import io.raftctl.offline.DamageException;
@@ -49,11 +48,11 @@ public final class PastState {
         }
         UUID cluster = Objects.requireNonNull(probe.client().cluster());
         return NodeAttempts.first(globals, nodes, deadline, node -> {
-            RemoteArchive source = new RemoteArchive(new RemoteSnapshots(probe, node, deadline));
+            RemoteSnapshots transfer = new RemoteSnapshots(probe, node, deadline);
             try (ProgressReporter progress = globals.progress()) {
-                source.awaitStored(index, progress);
+                transfer.awaitStored(index, progress);
             }
-            return replay(globals, source, cluster, index);
+            return replay(globals, new RunningLog(transfer), cluster, index);
         });
     }
 

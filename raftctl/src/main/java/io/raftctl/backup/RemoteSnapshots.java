@@ -6,6 +6,7 @@ import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.TransferWatch;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.ArchiveRead;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.SnapshotInfo;
@@ -15,7 +16,6 @@ import io.raftd.protocol.wire.SnapshotTake;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.text.Phrases;
-
 import java.time.Duration;
 import java.util.List;
 
@@ -97,6 +97,17 @@ public final class RemoteSnapshots {
             deadline.awaitRetry(new Failure(
                     ErrorCode.WAIT_TIMED_OUT,
                     node + " has applied only " + applied + " of " + index + " entries"));
+        }
+    }
+
+    /** Waits until the node can serve the entry at this index. */
+    void awaitStored(long index, ProgressReporter progress) {
+        awaitApplied(index, progress);
+        deadline.recordProgress();
+        Request.Builder list = Request.newBuilder().setArchiveRead(ArchiveRead.newBuilder());
+        while (ask(list).response().getArchive().getLastIndex() < index) {
+            deadline.awaitRetry(
+                    new Failure(ErrorCode.WAIT_TIMED_OUT, node + " has not stored entry " + index));
         }
     }
 
@@ -214,13 +225,17 @@ public final class RemoteSnapshots {
                         || (part.bytes.length <= left && (part.bytes.length > 0 || left == 0)));
     }
 
-    /** Sends a request. The time since the last one does not count as a stall of the node. */
-    Outcome askAfterPause(Request.Builder request) {
+    /** Asks for a part of a replay. The time since the last part does not count as a stall. */
+    Outcome askForPart(Request.Builder request) {
         deadline.recordProgress();
-        return ask(request);
+        try {
+            return ask(request);
+        } catch (Failure e) {
+            throw e.code() == ErrorCode.NOT_FOUND ? e.withNext("run this command again") : e;
+        }
     }
 
-    Outcome ask(Request.Builder request) {
+    private Outcome ask(Request.Builder request) {
         return ask(request, () -> {});
     }
 

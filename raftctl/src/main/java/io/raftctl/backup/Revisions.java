@@ -2,13 +2,11 @@ package io.raftctl.backup;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.Replay;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.text.Step;
-
 import org.jspecify.annotations.Nullable;
 
 /** Finds the log entries that made revisions: in the history, or else by replaying the log. */
@@ -40,7 +38,7 @@ public final class Revisions {
                             state.index() - first,
                             log.lastIndex() - first,
                             "Searching revision " + revision);
-            state.applyUntil(revision, log.records(state.index() + 1));
+            state.applyUntil(revision, log);
         }
         // An entry that expires keys can make several revisions.
         if (state.revision() < revision) {

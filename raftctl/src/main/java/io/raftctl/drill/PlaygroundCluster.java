@@ -1,10 +1,10 @@
 package io.raftctl.drill;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.backup.RunningLog;
 import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.offline.LogEntry;
-import io.raftctl.offline.RecordDecoder;
 import io.raftctl.playground.FaultInjector;
 import io.raftctl.playground.LocalNode;
 import io.raftctl.playground.NodeLauncher;
@@ -20,7 +20,6 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.Faults;
 import io.raftd.protocol.wire.Get;
-import io.raftd.protocol.wire.LogRead;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.protocol.wire.Put;
@@ -124,13 +123,12 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
 
     @Override
     public @Nullable LogLine entry(String node, long index) {
-        LogRead read = LogRead.newBuilder().setFrom(index).setMaxBytes(1).build();
-        Outcome outcome = client.ask(node, Request.newBuilder().setLogRead(read).build());
-        if (!outcome.ok()) {
+        try {
+            LogEntry entry = new RunningLog(client, node).entry(index);
+            return new LogLine(entry.index(), entry.term(), entry.summary(), entry.crc());
+        } catch (Failure notThere) {
             return null;
         }
-        LogEntry entry = RecordDecoder.read(outcome.body().toByteArray(), index).getFirst();
-        return new LogLine(entry.index(), entry.term(), entry.summary(), entry.crc());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.raftctl.log;
 
+import io.raftctl.backup.RunningLog;
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
@@ -8,6 +9,9 @@ import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
+import io.raftctl.offline.DirectoryLog;
+import io.raftctl.offline.DirectoryLog.Scope;
+import io.raftctl.offline.StoppedNode.Contents;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.NodeView;
 import io.raftd.protocol.ErrorCode;
@@ -52,10 +56,7 @@ final class LogCompareCommand extends Verb {
 
     @Override
     protected void run() {
-        List<ComparedOfflineLog> stopped = directories.get().stream()
-                .map(directory -> new ComparedOfflineLog(directory, globals().delayedProgress()))
-                .toList();
-        stopped.forEach(log -> DefectReport.check(globals(), log.contents()));
+        List<ComparedLog> stopped = stopped();
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             List<String> running = running(probe);
@@ -71,6 +72,20 @@ final class LogCompareCommand extends Verb {
                                 Step.run("doctor"));
             }
         }
+    }
+
+    private List<ComparedLog> stopped() {
+        List<ComparedLog> logs = new ArrayList<>();
+        List<Contents> found = new ArrayList<>();
+        for (Path directory : directories.get()) {
+            try (DirectoryLog log =
+                    DirectoryLog.open(directory, globals().delayedProgress(), Scope.LOG)) {
+                logs.add(ComparedLog.of(log, directory));
+                found.add(log.contents());
+            }
+        }
+        found.forEach(contents -> DefectReport.check(globals(), contents));
+        return logs;
     }
 
     private List<String> running(ClusterProbe probe) {
@@ -102,12 +117,12 @@ final class LogCompareCommand extends Verb {
      * requested entry has been removed from the log or is not on disk yet.
      */
     private CompareDocument compare(
-            ClusterProbe probe, List<String> running, List<ComparedOfflineLog> stopped) {
+            ClusterProbe probe, List<String> running, List<ComparedLog> stopped) {
         for (int attempt = 1; ; attempt++) {
             try {
                 List<ComparedLog> logs = new ArrayList<>();
                 for (String node : running) {
-                    logs.add(new ComparedRemoteLog(new RemoteLog(probe, node)));
+                    logs.add(ComparedLog.of(new RunningLog(probe.client(), node)));
                 }
                 logs.addAll(stopped);
                 return new CompareDocument(logs, new LogComparison(logs));

@@ -1,7 +1,6 @@
 package io.raftctl.log;
 
 import io.raftctl.log.ComparedLog.Fingerprint;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,13 +33,13 @@ final class LogComparison {
         }
     }
 
-    private final List<? extends ComparedLog> logs;
+    private final List<ComparedLog> logs;
     private final NavigableSet<Long> boundaries = new TreeSet<>();
     private final List<EntryRange> ranges = new ArrayList<>();
     private long firstDifference;
     private long divergesAt;
 
-    LogComparison(List<? extends ComparedLog> logs) {
+    LogComparison(List<ComparedLog> logs) {
         this.logs = logs;
         for (ComparedLog log : logs) {
             if (log.firstIndex() <= log.lastIndex()) {

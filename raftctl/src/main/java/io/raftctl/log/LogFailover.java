@@ -1,11 +1,12 @@
 package io.raftctl.log;
 
+import io.raftctl.backup.RunningLog;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.view.NodeView;
 import io.raftd.protocol.ErrorCode;
-
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -25,12 +26,14 @@ final class LogFailover {
     private static final int QUIET_READS = 10;
 
     private final Globals globals;
+    private final ClusterProbe probe;
     private final Set<String> refusing = new HashSet<>();
-    private RemoteLog log;
+    private RunningLog log;
     private int quietReads;
     private boolean waiting;
 
-    LogFailover(Globals globals, RemoteLog first) {
+    LogFailover(Globals globals, ClusterProbe probe, RunningLog first) {
+        this.probe = probe;
         this.globals = globals;
         log = first;
     }
@@ -39,7 +42,7 @@ final class LogFailover {
      * Runs a read, which returns whether it had news. Fails only if all nodes that answer refuse
      * it.
      */
-    void read(Predicate<RemoteLog> read) {
+    void read(Predicate<RunningLog> read) {
         try {
             quietReads = read.test(log) ? 0 : quietReads + 1;
             refusing.clear();
@@ -59,7 +62,7 @@ final class LogFailover {
         if (refused) {
             refusing.add(log.node());
         }
-        Optional<RemoteLog> other = furthest();
+        Optional<RunningLog> other = furthest();
         if (other.isEmpty() && refused) {
             throw failure;
         }
@@ -70,12 +73,12 @@ final class LogFailover {
         log = other.orElse(log);
     }
 
-    private Optional<RemoteLog> furthest() {
-        return log.probe().view(Inquiry.STATUS.quick().within(POLL_TIMEOUT)).members().stream()
+    private Optional<RunningLog> furthest() {
+        return probe.view(Inquiry.STATUS.quick().within(POLL_TIMEOUT)).members().stream()
                 .filter(NodeView::isReachable)
                 .filter(node -> !refusing.contains(node.name()))
                 .max(Comparator.comparingLong(
                         node -> Objects.requireNonNull(node.status()).getCommitIndex()))
-                .map(node -> new RemoteLog(log.probe(), node.name()));
+                .map(node -> new RunningLog(probe.client(), node.name()));
     }
 }

@@ -1,5 +1,7 @@
 package io.raftctl.log;
 
+import io.raftctl.backup.ClusterLog;
+import io.raftctl.backup.RunningLog;
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Flag;
@@ -9,12 +11,13 @@ import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.TypedTime;
 import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
-import io.raftctl.cluster.ClusterLog;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.offline.DirectoryLog;
+import io.raftctl.offline.DirectoryLog.Scope;
 import io.raftctl.offline.LogDecoder;
 import io.raftctl.offline.LogEntry;
 import io.raftctl.offline.LogTimes;
-import io.raftctl.offline.StoppedArchive;
-import io.raftctl.offline.StoppedNode;
+import io.raftctl.offline.NodeLog;
 import io.raftctl.output.Listing;
 import io.raftctl.output.OutputFormat;
 import io.raftd.protocol.ErrorCode;
@@ -34,7 +37,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedSet;
-import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -70,9 +74,6 @@ final class LogShowCommand extends Verb {
     private @Nullable TypedTime since;
     private boolean saidThatCallersLack;
 
-    /** Supplies the entries before a running node's log, if the options ask for them. */
-    private @Nullable ClusterLog older;
-
     LogShowCommand() {
         super(Effect.READS_CLUSTER, """
                 List the entries of a log
@@ -105,12 +106,12 @@ final class LogShowCommand extends Verb {
         completeRange();
         checkOptions();
         Path directory = source.directory();
-        if (directory != null) {
+        if (directory == null) {
+            try (ClusterProbe probe = new ClusterProbe(globals())) {
+                showRunning(probe, source.open(probe));
+            }
+        } else {
             showStopped(directory);
-            return;
-        }
-        try (RemoteLog log = source.open(globals())) {
-            showRunning(log);
         }
     }
 
@@ -128,27 +129,6 @@ final class LogShowCommand extends Verb {
 
     private boolean folds() {
         return globals().format() == OutputFormat.TABLE && globals().console().isTerminal("STDOUT");
-    }
-
-    /** Returns an index from which the log has this many rows when it is folded, if it has. */
-    private long firstOfRows(
-            int count, RemoteLog log, long oldest, long end, LogStatsResult stats) {
-        for (long span = count; ; span *= 10) {
-            long first = Math.max(oldest, end - span + 1);
-            Rows trial = new Rows(count);
-            trial.next = first;
-            print(log, trial, end, stats);
-            trial.endRun();
-            // The oldest row may be only the end of a run.
-            if (first == oldest
-                    || span >= MAX_LOOK_BACK
-                    || trial.dropped
-                    || trial.waiting.size() == count
-                            && !LeaseMaintenance.matches(
-                                    trial.waiting.element().entry().description())) {
-                return first;
-            }
-        }
     }
 
     private void checkOptions() {
@@ -195,32 +175,28 @@ final class LogShowCommand extends Verb {
         return prefix.get() != null || !by.get().isEmpty();
     }
 
-    private void showRunning(RemoteLog log) {
-        LogStatsResult stats = log.stats();
-        long oldest = stats.getFirstIndex();
+    private void showStopped(Path directory) {
+        Scope scope = looksBack() ? Scope.ARCHIVE : Scope.LOG;
+        try (DirectoryLog log = DirectoryLog.open(directory, globals().delayedProgress(), scope)) {
+            Rows rows = new Rows(last.get());
+            long first = list(log, begin(), end(), System::currentTimeMillis, rows);
+            finish(rows, first, log.contents().node(), log.oldestFound());
+            DefectReport.check(globals(), log.contents());
+        }
+    }
+
+    private void showRunning(ClusterProbe probe, RunningLog node) {
+        LogStatsResult stats = node.stats();
+        LiveLog log = new LiveLog(
+                node,
+                stats.getFirstIndex(),
+                follow.isSet() ? stats.getCommitIndex() : stats.getLastIndex(),
+                since != null || looksBack() && begin() < stats.getFirstIndex()
+                        ? source.withOlderEntries(globals(), probe)
+                        : null);
         String furthest = log.node();
-        if (since != null || looksBack() && begin() < oldest) {
-            older = source.withOlderEntries(globals(), log);
-            if (older.firstIndex() < oldest) {
-                oldest = older.firstIndex();
-                furthest = older.furthest().node();
-            }
-        }
-        long end = follow.isSet() ? stats.getCommitIndex() : Math.min(stats.getLastIndex(), end());
-        long first = Math.max(
-                oldest,
-                last.get() == null || isFiltered()
-                        ? begin()
-                        : stats.getLastIndex() - last.get() + 1);
-        if (last.get() != null && !isFiltered() && folds()) {
-            first = firstOfRows(last.get(), log, oldest, end, stats);
-        }
-        if (since != null) {
-            LogTimes times = times(log, first, stats);
-            first = firstSince(since, source.nowMs(log), times, first);
-        }
-        Rows rows = new Rows(isFiltered() || folds() ? last.get() : null);
-        Status status = log.status();
+        Rows rows = new Rows(isFiltered() || folds() ? last.get() : null).of(node, stats);
+        Status status = node.status();
         if (!status.getLeader().isEmpty()) {
             rows.decoder.led(status.getTerm(), status.getLeader());
         }
@@ -229,47 +205,67 @@ final class LogShowCommand extends Verb {
                     status.getVotersList().stream(), status.getLearnersList().stream());
             rows.listing.reserve("LEADER", NameColumn.of(members.map(MemberInfo::getNode)));
         }
-        rows.next = first;
-        print(log, rows, end, stats);
-        rows.catchUp();
-        explainMissingCallers(rows);
-        LogFailover failover = new LogFailover(globals(), log);
+        long end = Math.min(log.lastIndex(), end());
+        long first = list(log, firstToRead(log, stats), end, () -> source.nowMs(probe), rows);
+        LogFailover failover = new LogFailover(globals(), probe, node);
         while (follow.isSet()) {
+            explainMissingCallers(rows);
             globals().pause(INTERVAL);
             if (source.namesNode()) {
-                printNews(log, rows, status);
+                printNews(probe, node, rows, status);
             } else {
-                failover.read(current -> printNews(current, rows, status));
+                failover.read(current -> printNews(probe, current, rows, status));
             }
             rows.flush();
-            explainMissingCallers(rows);
         }
-        rows.listing.end();
-        if (since == null || first == oldest) {
-            sayWhereItBegins(furthest, oldest);
+        finish(rows, first, furthest, log.firstIndex());
+    }
+
+    /** Skips the entries that {@code --last} cannot need, which saves fetching them. */
+    private long firstToRead(LiveLog log, LogStatsResult stats) {
+        Integer count = last.get();
+        if (count == null || isFiltered()) {
+            return Math.max(log.firstIndex(), begin());
+        }
+        if (!folds()) {
+            return Math.max(log.firstIndex(), stats.getLastIndex() - count + 1);
+        }
+        for (long span = count; ; span *= 10) {
+            long first = Math.max(log.firstIndex(), log.lastIndex() - span + 1);
+            if (first == log.firstIndex() || span >= MAX_LOOK_BACK) {
+                return first;
+            }
+            Rows trial = new Rows(count);
+            trial.read(log, first, log.lastIndex(), _ -> true);
+            if (trial.isFull()) {
+                return first;
+            }
         }
     }
 
-    /** Explains writes without a caller, once. Older releases did not always record one. */
-    private void explainMissingCallers(Rows rows) {
-        if (!rows.lacksCaller || saidThatCallersLack) {
-            return;
+    /**
+     * Prints the entries of a range that match the options, and returns the index at which
+     * {@code --since} has made it begin.
+     */
+    private long list(NodeLog log, long from, long to, LongSupplier clock, Rows rows) {
+        long first = from;
+        Predicate<LogEntry> wanted = _ -> true;
+        if (since != null) {
+            LogTimes times;
+            try (ProgressReporter progress = globals().progress()) {
+                times = new LogTimes(log, from, progress::show);
+            }
+            long nowMs = clock.getAsLong();
+            first = firstSince(since, nowMs, times, from);
+            if (first > log.lastIndex()) {
+                // A directory's uncommitted entries were not searched, so each counts by its time.
+                long sinceMs = since.timeMs(nowMs);
+                wanted = entry -> entry.timeMs() >= sinceMs;
+            }
         }
-        saidThatCallersLack = true;
-        if (!by.get().isEmpty()) {
-            globals().say("Some entries name no caller, so --by finds them only by their session");
-        }
-    }
-
-    private LogTimes times(RemoteLog log, long first, LogStatsResult stats) {
-        try (ProgressReporter progress = globals().progress()) {
-            return new LogTimes(
-                    (index, maxBytes) -> records(log, index, maxBytes, stats),
-                    first,
-                    follow.isSet() ? stats.getCommitIndex() : stats.getLastIndex(),
-                    Objects.requireNonNull(older).clockRuns(progress),
-                    progress::show);
-        }
+        rows.read(log, first, to, wanted);
+        rows.catchUp();
+        return first;
     }
 
     /** Returns the earliest entry from {@code first} on that may be as new as {@code start}. */
@@ -288,129 +284,40 @@ final class LogShowCommand extends Verb {
      * Prints the entries that were committed since the last call, and returns whether there were
      * any.
      */
-    private boolean printNews(RemoteLog log, Rows rows, Status atFirst) {
-        LogStatsResult stats = log.stats();
+    private boolean printNews(ClusterProbe probe, RunningLog node, Rows rows, Status atFirst) {
+        LogStatsResult stats = node.stats();
         if (!atFirst.getCluster().isEmpty()
-                && !log.status().getCluster().equals(atFirst.getCluster())) {
+                && !node.status().getCluster().equals(atFirst.getCluster())) {
             throw new Failure(
                             ErrorCode.MISMATCH,
-                            log.node() + " no longer belongs to cluster "
+                            node.node() + " no longer belongs to cluster "
                                     + Uuids.uuid(atFirst.getCluster()))
                     .withNext(Step.run("status"));
         }
         long first = rows.next;
-        if (first < stats.getFirstIndex()) {
-            older = new ClusterLog(globals(), log.probe(), List.of(log.node()));
-        }
-        print(log, rows, stats.getCommitIndex(), stats);
+        ClusterLog older = first < stats.getFirstIndex()
+                ? new ClusterLog(globals(), probe, List.of(node.node()))
+                : null;
+        LiveLog log = new LiveLog(node, stats.getFirstIndex(), stats.getCommitIndex(), older);
+        rows.of(node, stats).read(log, first, log.lastIndex(), _ -> true);
         return rows.next > first;
     }
 
-    /** Prints the entries from {@code rows.next} to {@code end}. */
-    private void print(RemoteLog log, Rows rows, long end, LogStatsResult stats) {
-        long first = rows.next;
-        while (rows.next <= end) {
-            byte[] records = records(log, rows.next, RemoteLog.PAGE_BYTES, stats);
-            long after = rows.decoder.read(records, rows.next, log.past(), entry -> {
-                if (entry.index() <= end) {
-                    rows.add(new LogRow(entry, entry.index() <= stats.getCommitIndex()));
-                    rows.next = entry.index() + 1;
-                }
-            });
-            rows.next = Math.min(after, end + 1);
-            rows.endPage();
-            if (rows.next <= end && !follow.isSet()) {
-                globals()
-                        .delayedProgress()
-                        .show(
-                                rows.next - first,
-                                end - first,
-                                "Searching entry " + rows.next + " of " + end);
-            }
-        }
-    }
-
-    private byte[] records(RemoteLog log, long from, int maxBytes, LogStatsResult stats) {
-        if (older != null && from < stats.getFirstIndex()) {
-            return older.records(from, maxBytes);
-        }
-        byte[] records = log.records(from, maxBytes);
-        if (records.length == 0) {
-            throw new Failure(ErrorCode.FAILED, log.node() + " no longer has entry " + from)
-                    .withNext(Step.run("log", "stats", "--node", log.node()));
-        }
-        return records;
-    }
-
-    private void sayWhereItBegins(@Nullable String node, long oldest) {
-        if (looksBack() && begin() < oldest) {
+    private void finish(Rows rows, long first, @Nullable String node, long oldest) {
+        rows.listing.end();
+        explainMissingCallers(rows);
+        if (looksBack() && begin() < oldest && first <= oldest) {
             globals()
                     .say("The log of " + node + " begins at index " + oldest
                             + "; earlier entries were compacted");
         }
     }
 
-    private void showStopped(Path directory) {
-        Rows rows = new Rows(last.get());
-        Start start =
-                since == null ? new Start(begin(), Long.MAX_VALUE, 0) : start(directory, since);
-        Consumer<LogEntry> show = entry -> {
-            if (start.includes(entry) && entry.index() <= end()) {
-                rows.add(new LogRow(entry, null));
-            }
-            if (rows.waiting.size() >= BATCH) {
-                rows.endPage();
-            }
-        };
-        long oldest = looksBack() && StoppedArchive.exists(directory)
-                ? showArchived(directory, start.index, rows.decoder, show)
-                : Long.MAX_VALUE;
-        StoppedNode.Contents contents =
-                StoppedNode.read(directory, globals().delayedProgress(), rows.decoder, show);
-        rows.catchUp();
-        rows.listing.end();
-        explainMissingCallers(rows);
-        if (start.index == begin()) {
-            sayWhereItBegins(contents.node(), Math.min(oldest, contents.firstIndex()));
-        }
-        DefectReport.check(globals(), contents);
-    }
-
-    /**
-     * Where the list of a stopped node begins. Only its committed entries are searched. If they all
-     * precede {@code timeMs}, each later one counts by its own time.
-     */
-    private record Start(long index, long committed, long timeMs) {
-        boolean includes(LogEntry entry) {
-            return entry.index() >= index && (index <= committed || entry.timeMs() >= timeMs);
-        }
-    }
-
-    private Start start(Path directory, TypedTime time) {
-        long nowMs = System.currentTimeMillis();
-        try (StoppedArchive archive = StoppedArchive.open(directory, globals().delayedProgress());
-                ProgressReporter progress = globals().progress()) {
-            return new Start(
-                    firstSince(time, nowMs, archive.times(begin(), progress::show), begin()),
-                    archive.retained().getLastIndex(),
-                    time.timeMs(nowMs));
-        }
-    }
-
-    /** Passes on the entries that precede a stopped node's log, and returns the oldest index. */
-    private long showArchived(
-            Path directory, long first, LogDecoder decoder, Consumer<LogEntry> show) {
-        try (StoppedArchive archive = StoppedArchive.open(directory, globals().delayedProgress())) {
-            long oldest = archive.retained().getFirstIndex();
-            LogDecoder.Past past = archive.past();
-            for (long next = Math.max(oldest, first);
-                    next < archive.logStart() && next <= end(); ) {
-                next = decoder.read(archive.records(next), next, past, show);
-            }
-            if (end() >= archive.logStart()) {
-                decoder.continueAfter(archive.logStart() - 1, past);
-            }
-            return oldest;
+    /** Explains writes without a caller, once. Older releases did not always record one. */
+    private void explainMissingCallers(Rows rows) {
+        if (rows.lacksCaller && !by.get().isEmpty() && !saidThatCallersLack) {
+            saidThatCallersLack = true;
+            globals().say("Some entries name no caller, so --by finds them only by their session");
         }
     }
 
@@ -432,6 +339,9 @@ final class LogShowCommand extends Verb {
         /** The index at which the listing of a running node goes on, also after a failed read. */
         private long next;
 
+        /** The commit index of a running node, or null for a stopped one. */
+        private @Nullable Long commitIndex;
+
         Rows(@Nullable Integer onlyNewest) {
             this.onlyNewest = onlyNewest;
             if (globals().format() == OutputFormat.TABLE && !values.isSet()) {
@@ -441,7 +351,47 @@ final class LogShowCommand extends Verb {
             }
         }
 
-        void add(LogRow row) {
+        /** Takes the next rows from a running node. */
+        Rows of(RunningLog node, LogStatsResult stats) {
+            decoder.lookBackIn(node);
+            commitIndex = stats.getCommitIndex();
+            return this;
+        }
+
+        void read(NodeLog log, long first, long end, Predicate<LogEntry> wanted) {
+            next = first;
+            log.read(first, end, decoder, entry -> take(entry, wanted), reached -> {
+                next = reached;
+                endPage();
+                if (next <= end && !follow.isSet()) {
+                    String text = "Searching entry " + next + " of " + end;
+                    globals().delayedProgress().show(next - first, end - first, text);
+                }
+            });
+        }
+
+        private void take(LogEntry entry, Predicate<LogEntry> wanted) {
+            if (wanted.test(entry)) {
+                add(new LogRow(entry, commitIndex == null ? null : entry.index() <= commitIndex));
+            }
+            next = entry.index() + 1;
+            // A directory is scanned without pages.
+            if (commitIndex == null && waiting.size() >= BATCH) {
+                endPage();
+            }
+        }
+
+        /** Returns whether older entries would not change the rows that are held back. */
+        boolean isFull() {
+            endRun();
+            // The oldest row may be only the end of a run.
+            return dropped
+                    || Objects.equals(onlyNewest, waiting.size())
+                            && !LeaseMaintenance.matches(
+                                    waiting.element().entry().description());
+        }
+
+        private void add(LogRow row) {
             LogEntry.Write write = row.entry().write();
             lacksCaller |=
                     write != null && write.by() == null && !write.operations().isEmpty();

@@ -1,11 +1,12 @@
 package io.raftctl.log;
 
+import io.raftctl.backup.ClusterLog;
+import io.raftctl.backup.RunningLog;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.NodeArgument;
 import io.raftctl.cli.Option;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
-import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.view.ClusterView;
@@ -58,17 +59,17 @@ final class LogSourceOptions {
      * Opens the log of the node that {@code --node} selects. Without that option, uses the leader,
      * or any reachable node if no leader answers.
      */
-    RemoteLog open(Globals globals) {
+    RunningLog open(ClusterProbe probe) {
         String name = node.name();
-        ClusterProbe probe = new ClusterProbe(globals);
-        return new RemoteLog(probe, name == null ? ClusterLog.nodes(view(probe)).getFirst() : name);
+        return new RunningLog(
+                probe.client(), name == null ? ClusterLog.nodes(view(probe)).getFirst() : name);
     }
 
     /** Returns the entries of all nodes, or only those of the node that the user has named. */
-    ClusterLog withOlderEntries(Globals globals, RemoteLog log) {
-        List<String> nodes =
-                node.name() == null ? ClusterLog.nodes(view(log.probe())) : List.of(log.node());
-        return new ClusterLog(globals, log.probe(), nodes);
+    ClusterLog withOlderEntries(Globals globals, ClusterProbe probe) {
+        String name = node.name();
+        return new ClusterLog(
+                globals, probe, name == null ? ClusterLog.nodes(view(probe)) : List.of(name));
     }
 
     boolean namesNode() {
@@ -76,8 +77,8 @@ final class LogSourceOptions {
     }
 
     /** Returns the time by the leader's clock. */
-    long nowMs(RemoteLog log) {
-        return ClusterLog.nowMs(view(log.probe()));
+    long nowMs(ClusterProbe probe) {
+        return ClusterLog.nowMs(view(probe));
     }
 
     private ClusterView view(ClusterProbe probe) {

@@ -1,7 +1,9 @@
 package io.raftctl.log;
 
+import io.raftctl.backup.RunningLog;
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Verb;
+import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.StoppedNode;
 import io.raftctl.offline.StoppedNode.Contents;
 import io.raftctl.offline.StoppedNode.SegmentFile;
@@ -98,7 +100,8 @@ final class LogStatsCommand extends Verb {
     }
 
     private Extent running() {
-        try (RemoteLog log = source.open(globals())) {
+        try (ClusterProbe probe = new ClusterProbe(globals())) {
+            RunningLog log = source.open(probe);
             LogStatsResult stats = log.stats();
             return new Extent(
                     log.node(),

@@ -1,12 +1,12 @@
 package io.raftctl.log;
 
+import io.raftctl.backup.RunningLog;
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.log.RecentEntries.Line;
 import io.raftctl.offline.DamageException;
 import io.raftctl.offline.LogDecoder;
 import io.raftctl.offline.LogEntry;
-import io.raftctl.offline.RecordDecoder;
 import io.raftctl.output.Text;
 import io.raftctl.view.NodeView;
 import io.raftd.protocol.ErrorCode;
@@ -47,18 +47,18 @@ public final class LogTailReader {
 
     /** What the reader knows of one node's log. */
     private static final class FollowedLog {
-        final RemoteLog remote;
+        final RunningLog remote;
         final LogDecoder decoder = new LogDecoder(null);
         final TermMarks marks = new TermMarks();
         List<Line> lines = List.of();
 
-        FollowedLog(RemoteLog remote) {
+        FollowedLog(RunningLog remote) {
             this.remote = remote;
         }
 
         Optional<Line> at(long index) {
             try {
-                return remote.read(index, 1).stream().findFirst().map(LogTailReader::line);
+                return Optional.of(line(remote.entry(index)));
             } catch (Failure | DamageException unreadable) {
                 Failure.checkInterrupted();
                 return Optional.empty();
@@ -97,7 +97,7 @@ public final class LogTailReader {
     /** Updates and returns one node's tail. Returns null if the log cannot be read. */
     private @Nullable RecentEntries tail(String address, Status status) {
         FollowedLog log = known.computeIfAbsent(
-                address, _ -> new FollowedLog(new RemoteLog(probe, address, timeout)));
+                address, _ -> new FollowedLog(new RunningLog(probe.client(), address, timeout)));
         List<Line> before = log.lines;
         log.lines = List.of();
         try {
@@ -148,7 +148,7 @@ public final class LogTailReader {
     private static List<Line> extend(FollowedLog log, List<Line> before) {
         Line end = end(before);
         List<Line> more = read(log, end.index(), end.sizeBytes());
-        if (more.isEmpty() || more.getFirst().crc() != end.crc()) {
+        if (more.getFirst().crc() != end.crc()) {
             return List.of();
         }
         List<Line> lines = new ArrayList<>(before);
@@ -174,7 +174,7 @@ public final class LogTailReader {
      */
     private static List<Line> newest(FollowedLog log, long first, long last) {
         List<Line> page = read(log, first, 0);
-        if (page.isEmpty() || end(page).index() >= last) {
+        if (end(page).index() >= last) {
             return page;
         }
         // The entries are large, so skip ahead to about one page before the end.
@@ -188,13 +188,8 @@ public final class LogTailReader {
     private static List<Line> read(FollowedLog log, long from, long extraBytes) {
         int maxBytes = (int) Math.min(Integer.MAX_VALUE, PAGE_BYTES + extraBytes);
         List<Line> lines = new ArrayList<>();
-        byte[] records = log.remote.records(from, maxBytes);
-        boolean configures = RecordDecoder.hasConfiguration(records, from);
-        log.decoder.read(
-                records,
-                from,
-                configures ? log.remote.past(PAST_BYTES) : LogDecoder.Past.NONE,
-                entry -> lines.add(line(entry)));
+        log.decoder.lookBackForMembers(log.remote, PAST_BYTES);
+        log.remote.readPage(from, maxBytes, log.decoder, entry -> lines.add(line(entry)));
         return lines;
     }
 

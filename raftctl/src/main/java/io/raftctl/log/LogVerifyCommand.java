@@ -1,11 +1,12 @@
 package io.raftctl.log;
 
-import io.raftctl.backup.RemoteArchive;
 import io.raftctl.backup.RemoteSnapshots;
+import io.raftctl.backup.RunningLog;
 import io.raftctl.backup.SnapshotTimeouts;
 import io.raftctl.backup.TransferDeadline;
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Verb;
+import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.PastVerifier;
 import io.raftctl.offline.StoppedNode;
 import io.raftctl.offline.StoppedNode.Contents;
@@ -44,7 +45,8 @@ final class LogVerifyCommand extends Verb {
     }
 
     private void verifyRunning() {
-        try (RemoteLog log = source.open(globals())) {
+        try (ClusterProbe probe = new ClusterProbe(globals())) {
+            RunningLog log = source.open(probe);
             LogStatsResult stats = log.stats();
             long next = stats.getFirstIndex();
             boolean done = stats.getLastIndex() < next;
@@ -66,7 +68,7 @@ final class LogVerifyCommand extends Verb {
             }
             TransferDeadline deadline = SnapshotTimeouts.usual(globals());
             PastVerifier.verify(
-                    new RemoteArchive(new RemoteSnapshots(log.probe(), log.node(), deadline)),
+                    new RunningLog(new RemoteSnapshots(probe, log.node(), deadline)),
                     stats.getFirstIndex(),
                     globals().delayedProgress());
             print(log.node(), stats.getFirstIndex(), next - 1);

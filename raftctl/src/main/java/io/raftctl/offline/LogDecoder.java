@@ -1,41 +1,31 @@
 package io.raftctl.offline;
 
+import io.raftctl.cli.CodedException;
+import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.ElectionResult;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
 import io.raftd.raft.model.SnapshotPoint;
+import io.raftd.storage.snapshot.SnapshotReader;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes the entries of one log in order, and adds what only earlier entries say: who leads the
- * term, and what a configuration changes. If it begins in the middle, it looks those entries up.
+ * term, and what a configuration changes. If it begins in the middle, it can look those entries up.
  */
 public final class LogDecoder {
 
-    private static final int PAGE_BYTES = 1 << 20;
     private static final int MAX_STEP = 8192;
-
-    /** The entries before those that are decoded. */
-    public interface Past {
-        Past NONE = (from, maxBytes) -> new byte[0];
-
-        /** Returns the records from an index on, or none if they cannot be read. */
-        byte[] records(long from, int maxBytes);
-
-        /**
-         * Returns the point of the newest snapshot before an index, or null if none can be read.
-         */
-        default @Nullable SnapshotPoint baseBefore(long index) {
-            return null;
-        }
-    }
 
     private final @Nullable WrittenKeys keys;
     private final Map<Long, Optional<String>> leaders = new HashMap<>();
@@ -44,6 +34,13 @@ public final class LogDecoder {
 
     /** The configuration is to be searched before this index. It is 0 once one was seen. */
     private long seenFrom;
+
+    /** The newest snapshot, if the reader has come across it. */
+    private @Nullable SnapshotPoint snapshot;
+
+    private @Nullable ArchiveSource past;
+    private long pastBytesLeft;
+    private boolean findsLeaders;
 
     /** Passes on only the entries that may change a key with the prefix, unless that is null. */
     public LogDecoder(byte @Nullable [] prefix) {
@@ -55,27 +52,30 @@ public final class LogDecoder {
         leaders.put(term, Optional.of(leader));
     }
 
-    /**
-     * Decodes the records that start at index {@code first}, and returns the index after them.
-     *
-     * @throws DamageException if a record is corrupt or has the wrong index
-     */
-    public long read(byte[] records, long first, Past past, Consumer<LogEntry> to) {
-        List<Entry> entries = RecordDecoder.entries(records, first);
-        entries.forEach(entry -> accept(entry, past, to));
-        return first + entries.size();
+    /** Looks up earlier entries in this log from now on. */
+    public void lookBackIn(ArchiveSource log) {
+        past = log;
+        pastBytesLeft = Long.MAX_VALUE;
+        findsLeaders = true;
     }
 
-    /** Looks up now what the entries after {@code index} need, for a past that will be closed. */
-    public void continueAfter(long index, Past past) {
-        for (Entry entry : page(past, index, 1)) {
-            accept(entry, past, _ -> {});
-            leader(entry, past);
-            lookUpConfiguration(index + 1, past);
-        }
+    /** Looks up only configurations from now on, and gives up after about this many bytes. */
+    public void lookBackForMembers(ArchiveSource log, long maxBytes) {
+        past = log;
+        pastBytesLeft = maxBytes;
+        findsLeaders = false;
     }
 
-    void accept(Entry entry, Past past, Consumer<LogEntry> to) {
+    void snapshot(SnapshotPoint newest) {
+        snapshot = newest;
+    }
+
+    void accept(Entry entry, Consumer<LogEntry> to) {
+        accept(entry, true, to);
+    }
+
+    /** An entry that is not {@code wanted} only serves to explain later ones. */
+    void accept(Entry entry, boolean wanted, Consumer<LogEntry> to) {
         if (entry.previousCrc() != lastCrc && entry.crc() != lastCrc) {
             configuration = null;
             seenFrom = entry.index();
@@ -83,11 +83,11 @@ public final class LogDecoder {
         lastCrc = entry.crc();
         elected(entry).ifPresent(leader -> led(entry.term(), leader));
         boolean configures = entry.type() == EntryType.CONFIGURATION;
-        if (keys == null || keys.matches(entry)) {
+        if (wanted && (keys == null || keys.matches(entry))) {
             if (configures) {
-                lookUpConfiguration(entry.index(), past);
+                lookUpConfiguration(entry.index());
             }
-            to.accept(LogEntry.of(entry, leader(entry, past), configuration));
+            to.accept(LogEntry.of(entry, leader(entry), configuration));
         }
         if (configures) {
             configure(entry);
@@ -108,17 +108,17 @@ public final class LogDecoder {
                 .map(result -> result.leader().node());
     }
 
-    private @Nullable String leader(Entry entry, Past past) {
-        return leaders.computeIfAbsent(entry.term(), term -> elected(firstOfTerm(entry, past)))
+    private @Nullable String leader(Entry entry) {
+        return leaders.computeIfAbsent(entry.term(), term -> elected(firstOfTerm(entry)))
                 .orElse(null);
     }
 
     /** Bisects for the oldest entry of the same term that can still be read. */
-    private static Entry firstOfTerm(Entry entry, Past past) {
+    private Entry firstOfTerm(Entry entry) {
         Entry first = entry;
-        for (long low = 1; low < first.index(); ) {
+        for (long low = 1; findsLeaders && low < first.index(); ) {
             long middle = low + (first.index() - low) / 2;
-            List<Entry> page = page(past, middle, 1);
+            List<Entry> page = page(middle, 1);
             if (!page.isEmpty() && page.getFirst().term() == entry.term()) {
                 first = page.getFirst();
             } else {
@@ -129,9 +129,9 @@ public final class LogDecoder {
     }
 
     /** Finds the configuration before an index: in the log, or else in the snapshot before that. */
-    private void lookUpConfiguration(long index, Past past) {
-        SnapshotPoint base = seenFrom > 1 ? past.baseBefore(index) : null;
-        searchBackTo(base == null ? 1 : base.index() + 1, past);
+    private void lookUpConfiguration(long index) {
+        SnapshotPoint base = seenFrom > 1 ? baseBefore(index) : null;
+        searchBackTo(base == null ? 1 : base.index() + 1);
         if (base != null && seenFrom > 0 && seenFrom <= base.index() + 1) {
             configuration = base.configuration();
             seenFrom = 0;
@@ -139,13 +139,13 @@ public final class LogDecoder {
     }
 
     /** Searches in growing steps, and in smaller ones where the past ends. */
-    private void searchBackTo(long first, Past past) {
+    private void searchBackTo(long first) {
         for (long step = 1; seenFrom > first && step > 0; ) {
             long from = Math.max(first, seenFrom - step);
             long next = from;
             Entry newest = null;
             while (next < seenFrom) {
-                List<Entry> page = page(past, next, (int) Math.min(PAGE_BYTES, step * 256));
+                List<Entry> page = page(next, (int) Math.min(NodeLog.PAGE_BYTES, step * 256));
                 if (page.isEmpty()) {
                     break;
                 }
@@ -168,12 +168,51 @@ public final class LogDecoder {
         }
     }
 
-    /** Damage outside the entries that were asked for must not end their list. */
-    private static List<Entry> page(Past past, long from, int maxBytes) {
+    /** Returns the point of the newest snapshot before an index, or null if none can be read. */
+    private @Nullable SnapshotPoint baseBefore(long index) {
+        if (snapshot != null && snapshot.index() < index) {
+            return snapshot;
+        }
+        for (SnapshotInfo base : lookUp(
+                        log -> log.retained().getBasesList(), List.<SnapshotInfo>of())
+                .reversed()) {
+            SnapshotPoint point = base.getIndex() > 0 && base.getIndex() < index
+                    ? point(lookUp(log -> log.snapshot(base.getIndex(), 0), new byte[0]))
+                    : null;
+            if (point != null) {
+                return point;
+            }
+        }
+        return null;
+    }
+
+    private static @Nullable SnapshotPoint point(byte[] startOfSnapshot) {
         try {
-            return RecordDecoder.entries(past.records(from, maxBytes), from);
-        } catch (DamageException | DirectoryException unreadable) {
-            return List.of();
+            return new SnapshotReader(new ByteArrayInputStream(startOfSnapshot))
+                    .header()
+                    .point();
+        } catch (IOException unreadable) {
+            return null;
+        }
+    }
+
+    private List<Entry> page(long from, int maxBytes) {
+        List<Entry> page = pastBytesLeft > 0
+                ? lookUp(log -> log.entries(from, maxBytes), List.of())
+                : List.of();
+        page.forEach(entry -> pastBytesLeft -= entry.length());
+        return page;
+    }
+
+    /** What is gone or damaged outside the entries that were asked for must not end their list. */
+    private <T> T lookUp(Function<ArchiveSource, T> read, T unknown) {
+        try {
+            return past == null ? unknown : read.apply(past);
+        } catch (CodedException e) {
+            return switch (e.code()) {
+                case INVALID, NOT_FOUND, CORRUPT, FAILED, BUSY, DENIED -> unknown;
+                default -> throw e;
+            };
         }
     }
 }

@@ -4,7 +4,6 @@ import io.raftd.node.port.Archive.ClockRun;
 import io.raftd.protocol.wire.ArchiveListed;
 import io.raftd.raft.model.Entry;
 import io.raftd.storage.archive.ClockRuns;
-
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -15,34 +14,24 @@ import java.util.TreeSet;
  * places.
  */
 public final class LogTimes {
-    private static final int PAGE_BYTES = 1 << 20;
-
-    /** The entries of a log. */
-    public interface Records {
-        /** Reads the record at index {@code from}, and perhaps the following ones. */
-        byte[] read(long from, int maxBytes);
-    }
-
     /** Shows how much of a long log has been read. */
     public interface Progress {
         void show(long done, long total, String text);
     }
 
-    private final Records records;
+    private final NodeLog log;
     private final long firstIndex;
     private final List<ClockRun> runs;
 
     /**
-     * Prepares to search the entries from {@code first} to {@code last}. It reads those that follow
-     * the runs which a node has listed, and ignores those that precede them.
+     * Prepares to search the entries from index {@code from} on. It reads those that follow the
+     * runs which the log has listed, and ignores those that precede them.
      */
-    public LogTimes(
-            Records records,
-            long first,
-            long last,
-            List<ArchiveListed.ClockRun> listed,
-            Progress progress) {
-        this.records = records;
+    public LogTimes(NodeLog log, long from, Progress progress) {
+        this.log = log;
+        long first = Math.max(from, log.firstIndex());
+        long last = log.lastIndex();
+        List<ArchiveListed.ClockRun> listed = log.clockRuns(progress);
         firstIndex =
                 listed.isEmpty() ? first : Math.max(first, listed.getFirst().getFirstIndex());
         ClockRuns all = continuing(listed);
@@ -51,7 +40,7 @@ public final class LogTimes {
             if (next > start) {
                 progress.show(next - start, last - start, "Reading the time of entry " + next);
             }
-            RecordDecoder.entries(records.read(next, PAGE_BYTES), next).forEach(all::add);
+            log.entries(next, NodeLog.PAGE_BYTES).forEach(all::add);
         }
         runs = all.toList();
     }
@@ -120,6 +109,6 @@ public final class LogTimes {
     }
 
     private Entry entry(long index) {
-        return RecordDecoder.entries(records.read(index, 1), index).getFirst();
+        return log.entries(index, 1).getFirst();
     }
 }

@@ -7,11 +7,9 @@ import io.raftd.protocol.wire.ArchiveListed;
 import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.raft.model.Entry;
 import io.raftd.storage.file.ArchivedFiles;
-import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.snapshot.DamagedSnapshotException;
 import io.raftd.storage.snapshot.SnapshotHeader;
 import io.raftd.text.Step;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -45,20 +43,19 @@ public final class PastVerifier {
     /** Verifies the archive of a stopped node, whose other files {@code checked} describes. */
     public static void verify(Path directory, StoppedNode.Contents checked, ByteMeters progress) {
         String node = checked.node();
-        if (node == null || checked.segments().isEmpty() || !StoppedArchive.exists(directory)) {
+        if (node == null || checked.segments().isEmpty() || !DirectoryLog.hasArchive(directory)) {
             return;
         }
         List<String> stored = checked.snapshots().stream()
                 .map(StoppedNode.SnapshotEntry::file)
                 .toList();
-        try (DiskFiles files = StoppedDirectory.openToRead(directory, progress)) {
-            new PastVerifier(
-                            new ArchiveFiles(directory, files, node, checked.lastIndex()), progress)
+        try (DirectoryLog log =
+                DirectoryLog.open(directory, progress, DirectoryLog.Scope.ARCHIVE)) {
+            log.assumeIntact(node, checked.lastIndex());
+            new PastVerifier(log, progress)
                     .verify(
                             checked.segments().getFirst().firstIndex(),
                             snapshot -> !stored.contains(file(snapshot)));
-        } catch (IOException e) {
-            throw StoppedDirectory.failed(directory, e);
         }
     }
 
@@ -126,16 +123,16 @@ public final class PastVerifier {
                 meter.accept(entry.length());
             }
             before = page.isEmpty() ? null : before;
-            next = before == null ? source.retained().getFirstIndex() : before.index() + 1;
+            next = before == null ? source.firstIndex() : before.index() + 1;
         }
     }
 
     /** Returns no entries if the node has pruned the first. */
     private List<Entry> page(long from) {
         try {
-            return RecordDecoder.entries(source.records(from), from);
+            return source.entries(from, NodeLog.PAGE_BYTES);
         } catch (CodedException e) {
-            if (e.code() == ErrorCode.NOT_FOUND && source.retained().getFirstIndex() > from) {
+            if (e.code() == ErrorCode.NOT_FOUND && source.firstIndex() > from) {
                 return List.of();
             }
             if (e.code() != ErrorCode.CORRUPT) {

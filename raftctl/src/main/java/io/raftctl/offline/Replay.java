@@ -24,7 +24,6 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,17 +94,15 @@ public final class Replay {
 
     /** Applies the entries up to {@code lastIndex}. {@code progress} gets the index reached. */
     public void advance(long lastIndex, LongConsumer progress) {
-        advance(lastIndex, source::records, progress);
+        advance(lastIndex, source, progress);
     }
 
-    /** Takes the entries from {@code records}, which reads a page of them from an index on. */
-    public void advance(long lastIndex, LongFunction<byte[]> records, LongConsumer progress) {
+    /** Takes the entries from another log of the same cluster. */
+    public void advance(long lastIndex, NodeLog log, LongConsumer progress) {
         while (index() < lastIndex) {
             if (fetched.isEmpty() || fetched.getFirst().index() != index() + 1) {
-                space.checkForGrowth();
                 fetched.clear();
-                RecordDecoder.entries(records.apply(index() + 1), index() + 1)
-                        .forEach(fetched::add);
+                fetched.addAll(nextPage(log));
             }
             while (!fetched.isEmpty() && index() < lastIndex) {
                 apply(fetched.removeFirst());
@@ -133,10 +130,9 @@ public final class Replay {
         return reader().revision();
     }
 
-    /** Applies the records that follow {@link #index}, until the store reaches a revision. */
-    public void applyUntil(long revision, byte[] records) {
-        checkSpace();
-        for (Entry entry : RecordDecoder.entries(records, index() + 1)) {
+    /** Applies the next page of a log, until the store reaches a revision. */
+    public void applyUntil(long revision, NodeLog log) {
+        for (Entry entry : nextPage(log)) {
             if (revision() >= revision) {
                 return;
             }
@@ -148,8 +144,9 @@ public final class Replay {
         return (StoreReader) store.query(StoreReader.QUERY);
     }
 
-    void checkSpace() {
+    List<Entry> nextPage(NodeLog log) {
         space.checkForGrowth();
+        return log.entries(index() + 1, NodeLog.PAGE_BYTES);
     }
 
     void apply(Entry entry) {

@@ -49,10 +49,9 @@ public final class ReplayedChanges {
         return replay.revision();
     }
 
-    /** Applies the records that follow {@link #index}. */
-    public void apply(byte[] records) {
-        replay.checkSpace();
-        RecordDecoder.entries(records, index() + 1).forEach(this::apply);
+    /** Applies the page of a log that follows {@link #index}. */
+    public void applyPage(NodeLog log) {
+        replay.nextPage(log).forEach(this::apply);
     }
 
     private void apply(Entry entry) {

@@ -19,7 +19,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -72,34 +71,31 @@ public final class StoppedNode {
     private StoppedNode() {}
 
     /**
-     * Reads the directory, as a start would leave it, and passes each valid entry to
-     * {@code entries}, oldest first.
+     * Verifies the directory as it is.
      *
      * @throws DirectoryException if the directory is unreadable or its node is running
      */
-    public static Contents read(Path directory, ByteMeters meters, Consumer<LogEntry> entries) {
-        return read(directory, meters, new LogDecoder(null), entries);
-    }
-
-    /** Passes the entries through a decoder, which may have seen earlier ones. */
-    public static Contents read(
-            Path directory, ByteMeters meters, LogDecoder decoder, Consumer<LogEntry> entries) {
-        return scan(directory, meters, true, (entry, past) -> decoder.accept(entry, past, entries));
-    }
-
-    /** Verifies the directory as it is. */
     public static Contents check(Path directory, ByteMeters meters) {
-        return scan(directory, meters, false, (entry, past) -> {});
+        StoppedDirectory.checkIsDataDirectory(directory);
+        return StoppedDirectory.translated(directory, () -> {
+            try (DiskFiles files = StoppedDirectory.openToRead(directory, meters)) {
+                return scan(directory, files, false, _ -> {}, _ -> {});
+            }
+        });
     }
 
-    private static Contents scan(
+    /**
+     * Verifies the files, as they are or as a start would leave them. Passes on the newest
+     * snapshot, and then each valid entry, oldest first.
+     */
+    static Contents scan(
             Path directory,
-            ByteMeters meters,
+            DataFiles files,
             boolean asStarted,
-            BiConsumer<Entry, LogDecoder.Past> entries) {
-        StoppedDirectory.checkIsDataDirectory(directory);
-        try (DiskFiles files = StoppedDirectory.openToRead(directory, meters)) {
-            Collector collector = new Collector(entries);
+            Consumer<SnapshotPoint> snapshot,
+            Consumer<Entry> entries) {
+        try {
+            Collector collector = new Collector(snapshot, entries);
             DirectoryInspection inspected =
                     DirectoryInspection.of(asStarted ? StartPreview.of(files) : files, collector);
             return collector.contents(directory, inspected, files);
@@ -112,34 +108,24 @@ public final class StoppedNode {
         }
     }
 
-    private static final class Collector implements LogVisitor, LogDecoder.Past {
-        private final BiConsumer<Entry, LogDecoder.Past> entries;
+    private static final class Collector implements LogVisitor {
+        private final Consumer<SnapshotPoint> snapshot;
+        private final Consumer<Entry> entries;
         private final List<SegmentFile> segments = new ArrayList<>();
         private final List<Defect> damage = new ArrayList<>();
         private final List<String> crashLeftovers = new ArrayList<>();
         private @Nullable SegmentFile segment;
-        private @Nullable SnapshotPoint base;
         private long first;
         private long last;
 
-        Collector(BiConsumer<Entry, LogDecoder.Past> entries) {
+        Collector(Consumer<SnapshotPoint> snapshot, Consumer<Entry> entries) {
+            this.snapshot = snapshot;
             this.entries = entries;
         }
 
         @Override
         public void base(SnapshotPoint point) {
-            base = point;
-        }
-
-        @Override
-        public @Nullable SnapshotPoint baseBefore(long index) {
-            return base != null && base.index() < index ? base : null;
-        }
-
-        /** The scan has passed on all earlier records. */
-        @Override
-        public byte[] records(long from, int maxBytes) {
-            return new byte[0];
+            snapshot.accept(point);
         }
 
         @Override
@@ -153,7 +139,7 @@ public final class StoppedNode {
         public void record(Entry entry, long position) {
             first = first == 0 ? entry.index() : first;
             last = entry.index();
-            entries.accept(entry, this);
+            entries.accept(entry);
         }
 
         @Override

@@ -1,22 +1,24 @@
 package io.raftctl.snapshot;
 
+import io.raftctl.backup.ClusterLog;
 import io.raftctl.backup.PastState;
-import io.raftctl.backup.RemoteArchive;
 import io.raftctl.backup.RemoteSnapshots;
+import io.raftctl.backup.RunningLog;
 import io.raftctl.backup.TransferDeadline;
 import io.raftctl.cli.CodedException;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.OutputFiles;
 import io.raftctl.cli.ProgressReporter;
-import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.DamageException;
+import io.raftctl.offline.DirectoryLog;
+import io.raftctl.offline.DirectoryLog.Scope;
 import io.raftctl.offline.LogTimes;
 import io.raftctl.offline.MemoryException;
+import io.raftctl.offline.NodeLog;
 import io.raftctl.offline.Replay;
 import io.raftctl.offline.SnapshotFile.Contents;
-import io.raftctl.offline.StoppedArchive;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.NodeView;
 import io.raftd.files.AtomicFile;
@@ -44,8 +46,8 @@ import org.jspecify.annotations.Nullable;
 record PastBackup(
         Globals globals, Moment moment, Path name, @Nullable Path target) {
     void fromStopped(Path directory) {
-        try (StoppedArchive source =
-                StoppedArchive.withWholeLog(directory, globals.delayedProgress())) {
+        try (DirectoryLog source =
+                DirectoryLog.open(directory, globals.delayedProgress(), Scope.UNCOMMITTED)) {
             ArchiveListed retained = source.retained();
             DamageException damage = source.damage();
             if (damage != null && !moment.isPast()) {
@@ -56,11 +58,8 @@ record PastBackup(
                                         + (retained.getLastIndex() + 1));
             }
             moment.setNow(globals, System.currentTimeMillis());
-            long index = moment.index(source.node(), retained, retained.getLastIndex(), () -> {
-                try (ProgressReporter progress = globals.progress()) {
-                    return source.times(1, progress::show);
-                }
-            });
+            long index = moment.index(
+                    source.node(), retained, retained.getLastIndex(), () -> times(source));
             save(() -> PastState.replay(globals, source, source.cluster(), index));
             if (index == retained.getLastIndex() && damage != null) {
                 globals.warn(damage.getMessage() + "; the backup has only the intact part");
@@ -86,8 +85,8 @@ record PastBackup(
         }
         Replay replay;
         try {
-            RemoteArchive log =
-                    RemoteArchive.withWholeLog(new RemoteSnapshots(probe, newest.name(), deadline));
+            RunningLog log = new RunningLog(new RemoteSnapshots(probe, newest.name(), deadline))
+                    .withUncommitted();
             replay = PastState.replay(globals, log, view.clusterId(), last);
         } catch (CodedException e) {
             // This may be the last chance to save anything, so the node's snapshot must do.
@@ -113,18 +112,16 @@ record PastBackup(
             ClusterProbe probe, List<String> nodes, long commit, TransferDeadline deadline) {
         ClusterLog log = reaching(commit, probe, nodes, deadline);
         ClusterLog.Retained furthest = PastState.furthest(log);
-        long index = moment.index(furthest.node(), furthest.listed(), log.lastIndex(), () -> {
-            try (ProgressReporter progress = globals.progress()) {
-                return new LogTimes(
-                        log::records,
-                        log.firstIndex(),
-                        log.lastIndex(),
-                        log.clockRuns(progress),
-                        progress::show);
-            }
-        });
+        long index =
+                moment.index(furthest.node(), furthest.listed(), log.lastIndex(), () -> times(log));
         deadline.recordProgress();
         save(() -> PastState.at(globals, probe, log, index, deadline));
+    }
+
+    private LogTimes times(NodeLog log) {
+        try (ProgressReporter progress = globals.progress()) {
+            return new LogTimes(log, 1, progress::show);
+        }
     }
 
     /** Waits until one of the nodes has the entry at index {@code commit}. */

@@ -1,7 +1,7 @@
 package io.raftctl.snapshot;
 
-import io.raftctl.backup.RemoteArchive;
 import io.raftctl.backup.RemoteSnapshots;
+import io.raftctl.backup.RunningLog;
 import io.raftctl.backup.SavedBackup;
 import io.raftctl.backup.TransferDeadline;
 import io.raftctl.cli.Effect;
@@ -13,7 +13,8 @@ import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
-import io.raftctl.offline.StoppedArchive;
+import io.raftctl.offline.DirectoryLog;
+import io.raftctl.offline.DirectoryLog.Scope;
 import io.raftctl.offline.StoppedNode;
 import io.raftctl.output.Column;
 import io.raftctl.output.Json;
@@ -152,7 +153,7 @@ final class SnapshotListCommand extends Verb {
                 if (each.isReachable()) {
                     RemoteSnapshots snapshots = new RemoteSnapshots(
                             probe, each.name(), new TransferDeadline(globals(), timeout, timeout));
-                    SnapshotInfo earliest = earliest(new RemoteArchive(snapshots).retained());
+                    SnapshotInfo earliest = earliest(new RunningLog(snapshots).retained());
                     List<Row> rows = snapshots.list().stream()
                             .map(info -> new Row(
                                     SnapshotRow.of(each.name(), info, snapshots.file()), earliest))
@@ -168,8 +169,9 @@ final class SnapshotListCommand extends Verb {
     }
 
     private @Nullable SnapshotInfo earliestStopped(Path from) {
-        try (StoppedArchive archive = StoppedArchive.open(from, globals().delayedProgress())) {
-            return earliest(archive.retained());
+        try (DirectoryLog log =
+                DirectoryLog.open(from, globals().delayedProgress(), Scope.ARCHIVE)) {
+            return earliest(log.retained());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.raftctl.snapshot;
 
+import io.raftctl.backup.ClusterLog;
 import io.raftctl.backup.SnapshotTimeouts;
 import io.raftctl.backup.TransferDeadline;
 import io.raftctl.cli.Effect;
@@ -11,7 +12,6 @@ import io.raftctl.cli.OutputFiles;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.config.NodeFile;
-import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.offline.InputFile;

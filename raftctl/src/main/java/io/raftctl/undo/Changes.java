@@ -1,11 +1,11 @@
 package io.raftctl.undo;
 
 import io.raftctl.backup.ChangeHistory;
+import io.raftctl.backup.ClusterLog;
 import io.raftctl.backup.PastState;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
-import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.Replay;
 import io.raftctl.offline.ReplayedChanges;
@@ -101,7 +101,7 @@ final class Changes {
         try (ProgressReporter progress = globals.progress()) {
             while (changes.index() < log.lastIndex()) {
                 Failure.checkInterrupted();
-                changes.apply(log.records(changes.index() + 1));
+                changes.applyPage(log);
                 if (changes.index() < log.lastIndex()) {
                     progress.show(
                             changes.index() - entries.from(),

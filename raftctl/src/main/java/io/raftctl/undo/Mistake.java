@@ -2,9 +2,9 @@ package io.raftctl.undo;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.ProgressReporter;
-import io.raftctl.cluster.ClusterLog;
+import io.raftctl.offline.LogDecoder;
 import io.raftctl.offline.LogEntry;
-import io.raftctl.offline.RecordDecoder;
+import io.raftctl.offline.NodeLog;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
@@ -38,8 +38,7 @@ final class Mistake {
      * Reads the entries. Fails if they are not all there, if none is by one of the callers, or if
      * one may be but does not say.
      */
-    static Mistake read(
-            ClusterLog log, IndexRange range, List<String> by, ProgressReporter progress) {
+    static Mistake read(NodeLog log, IndexRange range, List<String> by, ProgressReporter progress) {
         if (range.to() > log.lastIndex()) {
             throw new Failure(
                             ErrorCode.NOT_FOUND,
@@ -48,15 +47,20 @@ final class Mistake {
                     .withNext(Step.run("log", "show", "--last", "10"));
         }
         Mistake mistake = new Mistake(range);
-        for (long next = range.from(); next <= range.to(); ) {
-            Failure.checkInterrupted();
-            byte[] records = next == range.to() ? log.records(next, 1) : log.records(next);
-            next = RecordDecoder.read(records, next, null, e -> mistake.add(e, by));
-            if (next <= range.to()) {
-                progress.show(
-                        next - range.from(), range.to() - range.from(), "Reading entry " + next);
-            }
-        }
+        log.read(
+                range.from(),
+                range.to(),
+                new LogDecoder(null),
+                entry -> mistake.add(entry, by),
+                next -> {
+                    Failure.checkInterrupted();
+                    if (next <= range.to()) {
+                        progress.show(
+                                next - range.from(),
+                                range.to() - range.from(),
+                                "Reading entry " + next);
+                    }
+                });
         if (mistake.first == null && !by.isEmpty()) {
             throw new Failure(
                             ErrorCode.NOT_FOUND,
@@ -91,7 +95,7 @@ final class Mistake {
     }
 
     private void add(LogEntry entry, List<String> by) {
-        if (entry.index() > range.to() || entry.write() == null) {
+        if (entry.write() == null) {
             return;
         }
         if (entry.write().isExpiry()) {
@@ -124,7 +128,7 @@ final class Mistake {
     /**
      * Searches for the earlier entry that the mistake repeats, if the mistake is a single entry.
      */
-    void findOriginal(ClusterLog log) {
+    void findOriginal(NodeLog log) {
         if (first != null && range.from() == range.to()) {
             original = Retries.original(log, first);
         }

@@ -1,9 +1,9 @@
 package io.raftctl.undo;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cluster.ClusterLog;
+import io.raftctl.offline.LogDecoder;
 import io.raftctl.offline.LogEntry;
-import io.raftctl.offline.RecordDecoder;
+import io.raftctl.offline.NodeLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -20,7 +20,7 @@ final class Retries {
     private Retries() {}
 
     /** Returns the index of the first entry with the same write, or null if none is near. */
-    static @Nullable Long original(ClusterLog log, LogEntry retry) {
+    static @Nullable Long original(NodeLog log, LogEntry retry) {
         LogEntry.Write write = retry.write();
         if (write == null || write.session() == null) {
             return null;
@@ -32,10 +32,10 @@ final class Retries {
             for (long next = from; next < end; ) {
                 Failure.checkInterrupted();
                 List<LogEntry> page = new ArrayList<>();
-                byte[] records = log.records(next, 64 << 10);
-                bytes += records.length;
-                next = RecordDecoder.read(records, next, null, page::add);
+                log.readPage(next, 64 << 10, new LogDecoder(null), page::add);
+                next += page.size();
                 for (LogEntry entry : page) {
+                    bytes += entry.sizeBytes();
                     if (entry.index() < end && isSame(write, entry.write())) {
                         return Objects.requireNonNullElse(original(log, entry), entry.index());
                     }

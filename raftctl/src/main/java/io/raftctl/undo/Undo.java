@@ -3,18 +3,17 @@ package io.raftctl.undo;
 import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.backup.ClusterLog;
 import io.raftctl.backup.NewLeases;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
-import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Store;
 import io.raftctl.cluster.WideTxn;
 import io.raftctl.cluster.WriteBatches;
 import io.raftctl.offline.LogEntry;
 import io.raftctl.offline.Operation;
-import io.raftctl.offline.RecordDecoder;
 import io.raftd.client.Outcome;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.wire.ChangePage.KeyChange;
@@ -109,9 +108,7 @@ final class Undo {
         if (index > log.lastIndex()) {
             log = ClusterLog.current(globals, probe);
         }
-        List<LogEntry> read = new ArrayList<>();
-        RecordDecoder.read(log.records(index, 1), index, null, read::add);
-        return read.getFirst().write();
+        return log.entry(index).write();
     }
 
     /** Returns whether an earlier run of this undo has written some keys back. */

@@ -1,6 +1,7 @@
 package io.raftctl.undo;
 
 import io.raftctl.backup.ChangeHistory;
+import io.raftctl.backup.ClusterLog;
 import io.raftctl.backup.Revisions;
 import io.raftctl.backup.SizeChange;
 import io.raftctl.backup.StateSpace;
@@ -17,7 +18,6 @@ import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
-import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.Store;

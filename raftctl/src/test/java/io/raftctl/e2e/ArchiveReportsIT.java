@@ -3,9 +3,9 @@ package io.raftctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.raftctl.backup.ClusterLog;
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.Globals;
-import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftd.protocol.wire.ArchiveListed.ClockRun;
 import io.raftd.protocol.wire.Status;
@@ -37,7 +37,8 @@ class ArchiveReportsIT {
             Status status = Objects.requireNonNull(
                     probe.statuses(ProcessCluster.BOUND).get(0).status());
             assertThat(status.getSnapshotWrittenBytes()).isGreaterThan(2_000_000);
-            assertThat(new ClusterLog(globals, probe, List.of("n1")).clockRuns(globals.progress()))
+            assertThat(new ClusterLog(globals, probe, List.of("n1"))
+                            .clockRuns(globals.progress()::show))
                     .extracting(ClockRun::getLastIndex)
                     .endsWith(status.getCommitIndex());
         }

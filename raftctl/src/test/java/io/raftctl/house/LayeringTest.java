@@ -267,7 +267,7 @@ class LayeringTest {
                     Set.of(DASHBOARD_UI, EVENTS, TIMELINE, LOCK, LOG, KV_VERBS, CLIENTS)),
             Map.entry("io.raftctl.debug", Set.of(EVENTS, TIMELINE)),
             Map.entry(DOCTOR, Set.of(EVENTS, TIMELINE, PLAYGROUND)),
-            Map.entry(DRILL, Set.of(PLAYGROUND, OFFLINE)),
+            Map.entry(DRILL, Set.of(PLAYGROUND, OFFLINE, BACKUP)),
             Map.entry(EVENTS, Set.of(TIMELINE, OFFLINE)),
             Map.entry(KV_VERBS, Set.of(OFFLINE, BACKUP)),
             Map.entry(IMPORT, Set.of(ACCOUNTS, ETCD, OFFLINE, BACKUP, KV)),

@@ -2,6 +2,7 @@ package io.raftctl.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftctl.log.ComparedLog.Fingerprint;
 import io.raftctl.log.LogComparison.EntryRange;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,23 +26,27 @@ class LogComparisonTest {
             long firstIndex,
             List<Fingerprint> records,
             long commitIndex,
-            Set<Long> indexesRead)
-            implements ComparedLog {
-        @Override
-        public long lastIndex() {
+            Set<Long> indexesRead) {
+        long lastIndex() {
             return records.size();
         }
 
-        @Override
-        public Fingerprint at(long index) {
+        Fingerprint at(long index) {
             assertThat(index).isBetween(firstIndex, lastIndex());
             indexesRead.add(index);
             return records.get((int) index - 1);
         }
     }
 
+    private static LogComparison compare(List<Sample> logs) {
+        return new LogComparison(logs.stream()
+                .map(log -> new ComparedLog(
+                        log.name, log.firstIndex, log.lastIndex(), log.commitIndex, log::at))
+                .toList());
+    }
+
     private static Sample log(String name, long first, long commit, int... terms) {
-        List<ComparedLog.Fingerprint> records = new ArrayList<>();
+        List<Fingerprint> records = new ArrayList<>();
         for (int term : terms) {
             append(records, term, 0);
         }
@@ -52,15 +57,15 @@ class LogComparisonTest {
      * Appends a record whose checksum depends on the previous record's checksum. Different salts
      * stand for different payloads.
      */
-    private static void append(List<ComparedLog.Fingerprint> records, int term, int salt) {
+    private static void append(List<Fingerprint> records, int term, int salt) {
         long crc = records.isEmpty() ? 0 : records.getLast().crc();
         long chained = (crc << 32) + term * 16L + salt;
-        records.add(new ComparedLog.Fingerprint(term, new SplittableRandom(chained).nextInt()));
+        records.add(new Fingerprint(term, new SplittableRandom(chained).nextInt()));
     }
 
     @Test
     void logsOfDifferentLengthsAgree() {
-        LogComparison found = new LogComparison(List.of(
+        LogComparison found = compare(List.of(
                 log("n1", 1, 4, 0, 1, 1, 2, 2), log("n2", 3, 3, 0, 1, 1, 2), log("n3", 1, 0)));
         assertThat(found.ranges())
                 .containsExactly(
@@ -76,8 +81,8 @@ class LogComparisonTest {
 
     @Test
     void uncommittedTailsMayDiffer() {
-        LogComparison found = new LogComparison(
-                List.of(log("n1", 1, 4, 1, 1, 1, 3, 3), log("n2", 1, 2, 1, 1, 2, 2)));
+        LogComparison found =
+                compare(List.of(log("n1", 1, 4, 1, 1, 1, 3, 3), log("n2", 1, 2, 1, 1, 2, 2)));
         assertThat(found.ranges())
                 .containsExactly(
                         new EntryRange(1, 2, 1, true, List.of("n1", "n2")),
@@ -92,8 +97,8 @@ class LogComparisonTest {
 
     @Test
     void differentCommittedEntriesAreDivergence() {
-        LogComparison found = new LogComparison(
-                List.of(log("n1", 1, 3, 1, 1, 1, 3), log("n2", 1, 3, 1, 1, 2, 3)));
+        LogComparison found =
+                compare(List.of(log("n1", 1, 3, 1, 1, 1, 3), log("n2", 1, 3, 1, 1, 2, 3)));
         assertThat(found.divergesAt()).isEqualTo(3);
     }
 
@@ -103,13 +108,13 @@ class LogComparisonTest {
         for (int i = 0; i < terms.length; i++) {
             terms[i] = i / 30_000;
         }
-        List<ComparedLog.Fingerprint> records = new ArrayList<>();
+        List<Fingerprint> records = new ArrayList<>();
         for (int i = 0; i < terms.length; i++) {
-            records.add(new ComparedLog.Fingerprint(terms[i], i));
+            records.add(new Fingerprint(terms[i], i));
         }
         Sample one = new Sample("n1", 1, records, 0, new HashSet<>());
         Sample two = new Sample("n2", 1, records.subList(0, 90_000), 0, new HashSet<>());
-        assertThat(new LogComparison(List.of(one, two)).firstDifference()).isZero();
+        assertThat(compare(List.of(one, two)).firstDifference()).isZero();
         assertThat(one.indexesRead.size() + two.indexesRead.size()).isLessThan(250);
     }
 
@@ -123,7 +128,7 @@ class LogComparisonTest {
             for (int n = 1 + random.nextInt(4); n > 0; n--) {
                 logs.add(random(random, "n" + n, logs));
             }
-            LogComparison found = new LogComparison(logs);
+            LogComparison found = compare(logs);
             Map<String, Long> expected = byIndex(logs);
             Map<String, Long> actual = new HashMap<>();
             for (EntryRange s : found.ranges()) {
@@ -142,7 +147,7 @@ class LogComparisonTest {
 
     /** Returns a random log that shares a prefix with one of the logs in {@code others}. */
     private static Sample random(SplittableRandom random, String name, List<Sample> others) {
-        List<ComparedLog.Fingerprint> records = new ArrayList<>();
+        List<Fingerprint> records = new ArrayList<>();
         if (!others.isEmpty()) {
             Sample other = others.get(random.nextInt(others.size()));
             records.addAll(other.records.subList(0, random.nextInt(other.records.size() + 1)));
@@ -161,7 +166,7 @@ class LogComparisonTest {
         Map<String, Long> all = new HashMap<>();
         for (long i = 1; i <= 200; i++) {
             long index = i;
-            Map<ComparedLog.Fingerprint, List<Sample>> holders = new HashMap<>();
+            Map<Fingerprint, List<Sample>> holders = new HashMap<>();
             logs.stream()
                     .filter(log -> log.firstIndex <= index && index <= log.lastIndex())
                     .forEach(log -> holders.computeIfAbsent(

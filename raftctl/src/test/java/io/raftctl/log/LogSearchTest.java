@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.Cli.Result;
 import io.raftctl.cli.FakeCluster;
+import io.raftctl.cli.FakeNode.Answer;
 import io.raftctl.offline.FakeLogs;
 import io.raftctl.offline.SampleLog;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Request.OpCase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,6 +63,17 @@ class LogSearchTest {
         assertThat(indexes(all)).hasSize(18).startsWith(8).endsWith(25);
         assertThat(all.err()).contains("The log of n3 begins at index 8");
         assertThat(indexes(show("--from 1 --node n1"))).containsExactly(22, 23, 24, 25);
+    }
+
+    @Test
+    void entriesThatAreCompactedMeanwhileComeFromTheArchive() {
+        cluster.on(OpCase.LOG_READ, (_, _, _) -> Answer.failed(ErrorCode.INVALID, "compacted"));
+        assertThat(indexes(show("--last 3"))).containsExactly(23, 24, 25);
+
+        cluster.on(OpCase.ARCHIVE_READ, (_, _, _) -> Answer.failed(ErrorCode.NOT_FOUND, "pruned"));
+        Result gone = cluster.cli().run("log", "show", "--last", "3");
+        assertThat(gone.exit()).isNotZero();
+        assertThat(gone.err()).contains("compacted").doesNotContain("pruned");
     }
 
     @Test

@@ -33,13 +33,36 @@ class LogTimesTest {
                         .setStepMs(run.stepMs())
                         .build())
                 .toList();
-        LogTimes.Records records = (from, maxBytes) -> {
-            assertThat(from).isGreaterThanOrEqualTo(first);
-            byte[] page = log.records(from, maxBytes);
-            bytesRead += page.length;
-            return page;
+        NodeLog source = new NodeLog() {
+            @Override
+            public String node() {
+                return "n1";
+            }
+
+            @Override
+            public long firstIndex() {
+                return 1;
+            }
+
+            @Override
+            public long lastIndex() {
+                return log.lastIndex();
+            }
+
+            @Override
+            public List<ClockRun> clockRuns(LogTimes.Progress progress) {
+                return wire;
+            }
+
+            @Override
+            public byte[] records(long from, int maxBytes) {
+                assertThat(from).isGreaterThanOrEqualTo(first);
+                byte[] page = log.records(from, maxBytes);
+                bytesRead += page.length;
+                return page;
+            }
         };
-        return new LogTimes(records, first, log.lastIndex(), wire, (done, total, text) -> {});
+        return new LogTimes(source, first, (done, total, text) -> {});
     }
 
     private Set<Long> firstAfter(long minutes) {

@@ -40,7 +40,7 @@ class ReplayMemoryTest implements ArchiveSource {
     }
 
     @Override
-    public byte[] records(long from) {
+    public byte[] records(long from, int maxBytes) {
         return log.records(from, 1);
     }
 

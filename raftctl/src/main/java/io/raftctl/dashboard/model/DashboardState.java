@@ -59,7 +59,7 @@ public record DashboardState(
         List<NodeEvent> events,
         ElectionHistory history,
         List<PerformanceSample> samples,
-        Map<String, NodeLog> logs,
+        Map<String, FetchedLog> logs,
         @Nullable String logDenial,
         Observations observations,
         LockSurvey locks,
@@ -285,9 +285,10 @@ public record DashboardState(
      * Updates each node's last log entries. The entries of an unreachable node are kept until that
      * node leaves the cluster.
      */
-    private Map<String, NodeLog> logs(Poll poll) {
-        Map<String, NodeLog> next = new LinkedHashMap<>(logs);
-        poll.logs().forEach((node, tail) -> next.put(node, new NodeLog(node, tail, poll.timeMs())));
+    private Map<String, FetchedLog> logs(Poll poll) {
+        Map<String, FetchedLog> next = new LinkedHashMap<>(logs);
+        poll.logs()
+                .forEach((node, tail) -> next.put(node, new FetchedLog(node, tail, poll.timeMs())));
         if (poll.cluster().isAnswered()) {
             Set<String> names =
                     poll.cluster().nodes().stream().map(NodeView::name).collect(Collectors.toSet());

@@ -2,7 +2,7 @@ package io.raftctl.dashboard.view;
 
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.dashboard.model.NodeLog;
+import io.raftctl.dashboard.model.FetchedLog;
 import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.log.EntryValues;
 import io.raftctl.log.LeaseMaintenance;
@@ -84,16 +84,16 @@ record LogComparisonRow(
     /** Returns a row for each index of the tails and for each fork, in ascending order. */
     static List<LogComparisonRow> all(DashboardState dashboard) {
         TreeMap<Long, Map<String, RecentEntries.Line>> indexes = new TreeMap<>();
-        List<NodeLog> logs = logs(dashboard);
+        List<FetchedLog> logs = logs(dashboard);
         List<LogFork> forks = LogFork.all(LogOutline.all(dashboard));
         forks.forEach(fork -> indexes.put(fork.index(), new LinkedHashMap<>()));
-        for (NodeLog log : logs) {
+        for (FetchedLog log : logs) {
             for (RecentEntries.Line line : log.tail().lines()) {
                 indexes.computeIfAbsent(line.index(), i -> new LinkedHashMap<>())
                         .put(log.node(), line);
             }
         }
-        for (NodeLog log : logs) {
+        for (FetchedLog log : logs) {
             for (RecentEntries.Line mark : log.tail().marks()) {
                 Map<String, RecentEntries.Line> lines = indexes.get(mark.index());
                 if (lines != null) {
@@ -170,10 +170,10 @@ record LogComparisonRow(
     /**
      * Returns the logs that the latest poll fetched, in the order in which the nodes are displayed.
      */
-    private static List<NodeLog> logs(DashboardState dashboard) {
-        Map<String, NodeLog> logs = new LinkedHashMap<>();
+    private static List<FetchedLog> logs(DashboardState dashboard) {
+        Map<String, FetchedLog> logs = new LinkedHashMap<>();
         for (NodeState node : dashboard.nodes()) {
-            NodeLog log = dashboard.logs().get(node.name());
+            FetchedLog log = dashboard.logs().get(node.name());
             if (log != null
                     && node.isLive()
                     && Objects.equals(dashboard.polledMs(), log.seenMs())) {
@@ -186,11 +186,11 @@ record LogComparisonRow(
     private static LogComparisonRow row(
             long index,
             Map<String, RecentEntries.Line> lines,
-            List<NodeLog> logs,
+            List<FetchedLog> logs,
             @Nullable String leader) {
         Map<EntryVersion, Integer> counts = new LinkedHashMap<>();
         List<RecentEntries.Line> committed = new ArrayList<>();
-        for (NodeLog log : logs) {
+        for (FetchedLog log : logs) {
             RecentEntries.Line line = lines.get(log.node());
             if (line != null) {
                 counts.merge(EntryVersion.of(line), 1, Integer::sum);
@@ -202,7 +202,7 @@ record LogComparisonRow(
         RecentEntries.Line entry =
                 committed.isEmpty() ? leading(lines, counts, leader) : committed.getFirst();
         Map<String, NodeEntry> cells = new LinkedHashMap<>();
-        for (NodeLog log : logs) {
+        for (FetchedLog log : logs) {
             cells.put(log.node(), nodeEntry(index, log, lines.get(log.node()), entry));
         }
         long committedVersions =
@@ -228,7 +228,10 @@ record LogComparisonRow(
     }
 
     private static NodeEntry nodeEntry(
-            long index, NodeLog log, RecentEntries.@Nullable Line line, RecentEntries.Line entry) {
+            long index,
+            FetchedLog log,
+            RecentEntries.@Nullable Line line,
+            RecentEntries.Line entry) {
         if (line != null) {
             boolean same = EntryVersion.of(line).equals(EntryVersion.of(entry));
             boolean known = index <= log.tail().commitIndex();

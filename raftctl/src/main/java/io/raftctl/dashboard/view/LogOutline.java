@@ -1,11 +1,10 @@
 package io.raftctl.dashboard.view;
 
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.dashboard.model.NodeLog;
+import io.raftctl.dashboard.model.FetchedLog;
 import io.raftctl.log.RecentEntries;
 import io.raftctl.view.NodeView;
 import io.raftd.protocol.wire.Status;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +61,7 @@ record LogOutline(
         NavigableMap<Long, Long> terms = new TreeMap<>();
         Map<Long, RecentEntries.Line> lines = new HashMap<>();
         long commit = status.getCommitIndex();
-        NodeLog log = node.dashboard().logs().get(node.name());
+        FetchedLog log = node.dashboard().logs().get(node.name());
         if (log != null) {
             // An earlier poll's entries may have been replaced, unless they were committed.
             boolean fresh = Objects.equals(node.dashboard().polledMs(), log.seenMs());

@@ -167,6 +167,6 @@ class DashboardStateTest {
         assertThat(state.logs()).containsOnlyKeys("n1", "n2");
         state = state.with(poll(2, answered(1), silent(2))).with(poll(3, silent(1)));
         assertThat(state.logs()).containsOnlyKeys("n1", "n2");
-        assertThat(state.logs().get("n2")).isEqualTo(new NodeLog("n2", tail, 1));
+        assertThat(state.logs().get("n2")).isEqualTo(new FetchedLog("n2", tail, 1));
     }
 }

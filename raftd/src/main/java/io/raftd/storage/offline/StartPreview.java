@@ -178,6 +178,11 @@ public final class StartPreview implements DataFiles {
     }
 
     @Override
+    public DataFiles forAnotherThread() {
+        return new StartPreview(files.forAnotherThread(), sources, hidden);
+    }
+
+    @Override
     public void close() throws IOException {
         files.close();
     }

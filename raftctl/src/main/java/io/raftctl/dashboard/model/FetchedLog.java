@@ -7,4 +7,4 @@ import io.raftctl.log.RecentEntries;
  *
  * @param seenMs the time of the fetch, in ms since the epoch
  */
-public record NodeLog(String node, RecentEntries tail, long seenMs) {}
+public record FetchedLog(String node, RecentEntries tail, long seenMs) {}

@@ -1,18 +1,16 @@
-package io.raftctl.cluster;
+package io.raftctl.backup;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
+import io.raftctl.offline.LogTimes;
+import io.raftctl.offline.NodeLog;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.NodeView;
-import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ArchiveListed;
-import io.raftd.protocol.wire.ArchiveRead;
-import io.raftd.protocol.wire.LogRead;
-import io.raftd.protocol.wire.Request;
 import io.raftd.text.Step;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,7 +21,7 @@ import java.util.stream.Stream;
  * entries are the same on all nodes, but each node reaches back differently: a new leader may have
  * the least. So each read goes to a node that has the entry, and to the next if that one fails.
  */
-public final class ClusterLog {
+public final class ClusterLog implements NodeLog {
     /** What one node has. */
     public record Retained(String node, ArchiveListed listed) {
         /** Returns whether the node has all entries from {@code from} to {@code to}. */
@@ -31,8 +29,6 @@ public final class ClusterLog {
             return listed.getFirstIndex() <= from && to <= listed.getLastIndex();
         }
     }
-
-    private static final int PAGE_BYTES = 1 << 20;
 
     private final ClusterProbe probe;
 
@@ -45,7 +41,7 @@ public final class ClusterLog {
         List<Failure> failures = new ArrayList<>();
         for (String node : nodes) {
             try {
-                retainedByNode.add(retained(node));
+                retainedByNode.add(new Retained(node, at(node).retained()));
             } catch (Failure e) {
                 Failure.checkInterrupted();
                 failures.add(e.withMessage(
@@ -87,9 +83,8 @@ public final class ClusterLog {
                 .getWallTimeMs();
     }
 
-    private Retained retained(String node) {
-        Outcome outcome = askArchive(node, ArchiveRead.newBuilder());
-        return new Retained(node, Failure.check(outcome).response().getArchive());
+    private RunningLog at(String node) {
+        return new RunningLog(probe.client(), node).committed();
     }
 
     /** Returns what each node that answered has, the preferred one first. */
@@ -98,6 +93,7 @@ public final class ClusterLog {
     }
 
     /** Returns the newest entry that a node knows to be committed. */
+    @Override
     public long lastIndex() {
         return retainedByNode.stream()
                 .mapToLong(retained -> retained.listed.getLastIndex())
@@ -106,7 +102,7 @@ public final class ClusterLog {
     }
 
     /** Returns the node with the oldest entry from which no gap leads to the newest. */
-    public Retained furthest() {
+    private Retained furthest() {
         Retained furthest = retainedByNode.stream()
                 .max(Comparator.comparingLong(retained -> retained.listed.getLastIndex()))
                 .orElseThrow();
@@ -120,22 +116,24 @@ public final class ClusterLog {
     }
 
     /** Returns the index from which on {@link #records} can read every entry. */
+    @Override
     public long firstIndex() {
         return furthest().listed.getFirstIndex();
     }
 
-    /** Reads a page of records from an index on. */
-    public byte[] records(long from) {
-        return records(from, PAGE_BYTES);
+    @Override
+    public String node() {
+        return furthest().node;
     }
 
-    /** Reads the record at index {@code from}, and the following ones up to {@code maxBytes}. */
+    @Override
     public byte[] records(long from, int maxBytes) {
-        Failure failure = gone("no node has entry " + from);
+        Failure failure = new Failure(ErrorCode.NOT_FOUND, "no node has entry " + from)
+                .withNext(Step.of("see how far back the nodes reach:").command("snapshot", "list"));
         for (Retained retained :
                 retainedByNode().stream().filter(each -> each.has(from, from)).toList()) {
             try {
-                return records(retained, from, maxBytes);
+                return at(retained.node).records(from, maxBytes);
             } catch (Failure e) {
                 Failure.checkInterrupted();
                 failure = e;
@@ -147,28 +145,25 @@ public final class ClusterLog {
         throw failure;
     }
 
-    private byte[] records(Retained retained, long from, int maxBytes) {
-        LogRead read = LogRead.newBuilder().setFrom(from).setMaxBytes(maxBytes).build();
-        Outcome outcome = askArchive(retained.node, ArchiveRead.newBuilder().setLog(read));
-        if (Failure.check(outcome).body().isEmpty()) {
-            throw gone(retained.node + " no longer has entry " + from);
-        }
-        return outcome.body().toByteArray();
-    }
-
     /**
      * Has the furthest node find the places where a leader's clock was set, which saves fetching
      * the whole log. The runs may end early.
      */
-    public List<ArchiveListed.ClockRun> clockRuns(ProgressReporter progress) {
+    @Override
+    public List<ArchiveListed.ClockRun> clockRuns(LogTimes.Progress progress) {
         Retained furthest = furthest();
         long first = furthest.listed.getFirstIndex();
         long last = furthest.listed.getLastIndex();
-        ArchiveRead.Builder read = ArchiveRead.newBuilder().setClockRuns(true);
+
         for (long done = 0; ; ) {
-            // After a failure the list is empty, and the caller reads the entries from any node.
-            List<ArchiveListed.ClockRun> runs =
-                    askArchive(furthest.node, read).response().getArchive().getClockRunsList();
+            List<ArchiveListed.ClockRun> runs;
+            try {
+                runs = at(furthest.node).searchClockRuns();
+            } catch (Failure e) {
+                // Without runs, the caller reads the entries, from any node.
+                Failure.checkInterrupted();
+                return List.of();
+            }
             long end = runs.isEmpty() ? 0 : runs.getLast().getLastIndex();
             if (end <= done || end >= last) {
                 return runs;
@@ -179,18 +174,5 @@ public final class ClusterLog {
                     last - first,
                     furthest.node + " is searching its log: entry " + done + " of " + last);
         }
-    }
-
-    private static Failure gone(String message) {
-        return new Failure(ErrorCode.NOT_FOUND, message)
-                .withNext(Step.of("see how far back the nodes reach:").command("snapshot", "list"));
-    }
-
-    private Outcome askArchive(String node, ArchiveRead.Builder read) {
-        return ask(node, Request.newBuilder().setArchiveRead(read));
-    }
-
-    private Outcome ask(String node, Request.Builder request) {
-        return probe.client().ask(node, request.build());
     }
 }
