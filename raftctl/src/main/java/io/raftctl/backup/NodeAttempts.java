@@ -3,9 +3,9 @@ package io.raftctl.backup;
 import io.raftctl.cli.CodedException;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.Job;
 import io.raftctl.offline.DamageException;
 import io.raftd.protocol.ErrorCode;
-
 import java.util.List;
 import java.util.function.Function;
 
@@ -29,23 +29,18 @@ public final class NodeAttempts {
      * Only a {@link Failure} or a {@link DamageException} counts as the node's fault.
      */
     public static <T> T first(
-            Globals globals,
-            List<String> nodes,
-            TransferDeadline deadline,
-            Function<String, T> attempt) {
+            Globals globals, List<String> nodes, Job job, Function<String, T> attempt) {
         for (int i = 0; ; i++) {
             try {
                 return attempt.apply(nodes.get(i));
             } catch (Failure | DamageException e) {
                 Failure.checkInterrupted();
                 Failure failure = Failure.of(e);
-                if (i + 1 == nodes.size()
-                        || deadline.isOver()
-                        || failure.code() == ErrorCode.DENIED) {
+                if (i + 1 == nodes.size() || job.isOver() || failure.code() == ErrorCode.DENIED) {
                     throw e;
                 }
                 globals.say(failure.reason() + "; trying " + nodes.get(i + 1));
-                deadline.recordProgress();
+                job.advanced();
             }
         }
     }

@@ -3,7 +3,6 @@ package io.raftctl.backup;
 import io.raftctl.cli.CodedException;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.KeyTally;
@@ -36,12 +35,11 @@ public final class PastLeases {
     /** Moves on to the state after a later entry. */
     public void advance(long index) {
         long first = replay.index();
-        try (ProgressReporter progress = globals.progress()) {
-            replay.advance(index, log, reached -> {
-                Failure.checkInterrupted();
-                progress.show(reached - first, index - first, "Replaying entry " + (reached + 1));
-            });
-        }
+        replay.advance(index, log, reached -> {
+            Failure.checkInterrupted();
+            globals.progress()
+                    .show(reached - first, index - first, "Replaying entry " + (reached + 1));
+        });
     }
 
     /** Returns the deadline that a lease had then, or null if the lease did not exist. */

@@ -3,6 +3,7 @@ package io.raftctl.backup;
 import io.raftctl.backup.ClusterLog.Retained;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.Job;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.ArchiveSource;
@@ -28,15 +29,11 @@ public final class PastState {
      * reaches back that far, or if this machine lacks the memory.
      */
     public static Replay at(Globals globals, ClusterProbe probe, ClusterLog log, long index) {
-        return at(globals, probe, log, index, SnapshotTimeouts.usual(globals));
+        return at(globals, probe, log, index, Job.begin(globals, Job.STALL_TIMEOUT));
     }
 
     public static Replay at(
-            Globals globals,
-            ClusterProbe probe,
-            ClusterLog log,
-            long index,
-            TransferDeadline deadline) {
+            Globals globals, ClusterProbe probe, ClusterLog log, long index, Job job) {
         List<String> nodes = log.retainedByNode().stream()
                 .filter(retained -> base(retained.listed(), index) != null)
                 .sorted(Comparator.comparing(retained -> retained.listed().getLastIndex() < index))
@@ -47,11 +44,9 @@ public final class PastState {
             throw outOfReach("index " + index, furthest.node(), furthest.listed());
         }
         UUID cluster = Objects.requireNonNull(probe.client().cluster());
-        return NodeAttempts.first(globals, nodes, deadline, node -> {
-            RemoteSnapshots transfer = new RemoteSnapshots(probe, node, deadline);
-            try (ProgressReporter progress = globals.progress()) {
-                transfer.awaitStored(index, progress);
-            }
+        return NodeAttempts.first(globals, nodes, job, node -> {
+            RemoteSnapshots transfer = new RemoteSnapshots(probe, node, job);
+            transfer.awaitStored(index);
             return replay(globals, new RunningLog(transfer), cluster, index);
         });
     }
@@ -87,9 +82,9 @@ public final class PastState {
             UUID cluster,
             ArchiveListed retained,
             SnapshotInfo base) {
-        try (ProgressReporter progress = globals.progress()) {
-            TransferMeter meter =
-                    new TransferMeter(progress, "Reading the snapshot of " + source.node());
+        try {
+            ProgressReporter.Transfer meter =
+                    globals.progress().transfer("Reading the snapshot of " + source.node());
             Replay replay = new Replay(source, cluster);
             replay.load(base, bytes -> meter.show(bytes, base.getBytes()));
             return replay;
@@ -105,12 +100,11 @@ public final class PastState {
 
     private static Replay advance(Globals globals, Replay replay, long index) {
         long first = replay.index();
-        try (ProgressReporter progress = globals.progress()) {
-            replay.advance(index, reached -> {
-                Failure.checkInterrupted();
-                progress.show(reached - first, index - first, "Replaying entry " + (reached + 1));
-            });
-        }
+        replay.advance(index, reached -> {
+            Failure.checkInterrupted();
+            globals.progress()
+                    .show(reached - first, index - first, "Replaying entry " + (reached + 1));
+        });
         return replay;
     }
 

@@ -1,7 +1,8 @@
 package io.raftctl.backup;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.Job;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.TransferWatch;
 import io.raftd.client.Outcome;
@@ -40,25 +41,25 @@ public final class RemoteSnapshots {
 
     private final ClusterProbe probe;
     private final String node;
-    private final TransferDeadline deadline;
+    private final Job job;
 
     /** The bytes of snapshots that the node last reported to have worked through. */
     private long written = -1;
 
     private String file = "";
 
-    public RemoteSnapshots(ClusterProbe probe, String node, TransferDeadline deadline) {
+    public RemoteSnapshots(ClusterProbe probe, String node, Job job) {
         this.probe = probe;
         this.node = node;
-        this.deadline = deadline;
+        this.job = job;
     }
 
     public String node() {
         return node;
     }
 
-    public TransferDeadline deadline() {
-        return deadline;
+    public Job job() {
+        return job;
     }
 
     /** Returns the name of this node's snapshot, for messages. */
@@ -73,7 +74,7 @@ public final class RemoteSnapshots {
     }
 
     /** Waits until the node has applied the entry at {@code index}. */
-    public void awaitApplied(long index, ProgressReporter progress) {
+    public void awaitApplied(long index) {
         long applied = -1;
         long received = -1;
         while (true) {
@@ -83,30 +84,31 @@ public final class RemoteSnapshots {
             }
             if (status.getAppliedIndex() != applied
                     || status.getTransfer().getDoneBytes() != received) {
-                deadline.recordProgress();
+                job.advanced();
             } else if (status.hasTransfer()) {
                 recordWork(status);
             }
             applied = status.getAppliedIndex();
             received = status.getTransfer().getDoneBytes();
-            progress.show(
-                    applied,
-                    index,
-                    node + " is catching up: " + Phrases.count(index - applied, "entry", "entries")
-                            + " left");
-            deadline.awaitRetry(new Failure(
+            job.progress()
+                    .show(
+                            applied,
+                            index,
+                            node + " is catching up: "
+                                    + Phrases.count(index - applied, "entry", "entries") + " left");
+            job.awaitRetry(new Failure(
                     ErrorCode.WAIT_TIMED_OUT,
                     node + " has applied only " + applied + " of " + index + " entries"));
         }
     }
 
     /** Waits until the node can serve the entry at this index. */
-    void awaitStored(long index, ProgressReporter progress) {
-        awaitApplied(index, progress);
-        deadline.recordProgress();
+    void awaitStored(long index) {
+        awaitApplied(index);
+        job.advanced();
         Request.Builder list = Request.newBuilder().setArchiveRead(ArchiveRead.newBuilder());
         while (ask(list).response().getArchive().getLastIndex() < index) {
-            deadline.awaitRetry(
+            job.awaitRetry(
                     new Failure(ErrorCode.WAIT_TIMED_OUT, node + " has not stored entry " + index));
         }
     }
@@ -115,8 +117,8 @@ public final class RemoteSnapshots {
      * Asks the node for a snapshot at {@code minIndex} or later. The node takes a new snapshot only
      * if no existing snapshot qualifies.
      */
-    public SnapshotInfo take(long minIndex, ProgressReporter progress) {
-        return take(minIndex, false, progress);
+    public SnapshotInfo take(long minIndex) {
+        return take(minIndex, false);
     }
 
     /** Returns the path of the snapshot last taken or listed, or "" if the node reports none. */
@@ -125,30 +127,30 @@ public final class RemoteSnapshots {
     }
 
     /** Shows the node's pass over a snapshot file, and returns whether it reports one. */
-    private boolean showWork(ProgressReporter progress) {
+    private boolean showWork() {
         Status status = watchWork();
         if (status == null || !status.hasSnapshotWork()) {
             return false;
         }
-        TransferWatch.Activity.of(status.getNode(), status.getSnapshotWork()).show(progress);
+        TransferWatch.Activity.of(status.getNode(), status.getSnapshotWork()).show(job.progress());
         return true;
     }
 
     /** With {@code early}, the result may be {@linkplain #isFinished unfinished}. */
-    public SnapshotInfo take(long minIndex, boolean early, ProgressReporter progress) {
+    public SnapshotInfo take(long minIndex, boolean early) {
         Request.Builder take = Request.newBuilder()
                 .setSnapshotTake(SnapshotTake.newBuilder().setEnough(minIndex).setEarly(early));
         while (true) {
-            Outcome outcome = attempt(take, deadline.left(REPORT_INTERVAL));
+            Outcome outcome = attempt(take, job.requestTimeout(REPORT_INTERVAL));
             if (outcome.ok()) {
-                deadline.recordProgress();
+                job.advanced();
                 file = outcome.response().getSnapshotFile();
                 return outcome.response().getSnapshotTaken();
             }
-            if (!showWork(progress)) {
-                progress.show(0, 1, node + " is writing a snapshot");
+            if (!showWork()) {
+                job.progress().show(0, 1, node + " is writing a snapshot");
             }
-            deadline.awaitRetry(failure(outcome));
+            job.awaitRetry(failure(outcome));
         }
     }
 
@@ -162,7 +164,7 @@ public final class RemoteSnapshots {
     private void recordWork(Status status) {
         if (status.getSnapshotWrittenBytes() != written) {
             written = status.getSnapshotWrittenBytes();
-            deadline.recordProgress();
+            job.advanced();
         }
     }
 
@@ -182,10 +184,10 @@ public final class RemoteSnapshots {
      * empty only if an unfinished snapshot turns out to end there. Fails with NOT_FOUND if the node
      * has deleted or abandoned the snapshot.
      */
-    public Part read(SnapshotInfo snapshot, long offset, ProgressReporter progress) {
+    public Part read(SnapshotInfo snapshot, long offset) {
         // Restart the stall timeout. The caller may have spent a long time writing to a slow pipe,
         // and that time must not count as a stall of the node.
-        deadline.recordProgress();
+        job.advanced();
         Request.Builder request = Request.newBuilder()
                 .setSnapshotRead(SnapshotRead.newBuilder()
                         .setIndex(snapshot.getIndex())
@@ -193,7 +195,7 @@ public final class RemoteSnapshots {
                         .setOffset(offset)
                         .setMaxBytes(PART_BYTES));
         while (true) {
-            Outcome outcome = ask(request, () -> showWork(progress));
+            Outcome outcome = ask(request, () -> showWork());
             Part part = new Part(
                     outcome.response().getSnapshotRead(), outcome.body().toByteArray());
             if (!continues(part, snapshot, offset)) {
@@ -205,11 +207,11 @@ public final class RemoteSnapshots {
                         .withNext(ANOTHER_NODE);
             }
             if (part.bytes.length > 0 || isFinished(part.snapshot)) {
-                deadline.recordProgress();
+                job.advanced();
                 return part;
             }
             watchWork();
-            deadline.awaitRetry(new Failure(ErrorCode.BUSY, node + " is writing a snapshot"));
+            job.awaitRetry(new Failure(ErrorCode.BUSY, node + " is writing a snapshot"));
         }
     }
 
@@ -227,7 +229,7 @@ public final class RemoteSnapshots {
 
     /** Asks for a part of a replay. The time since the last part does not count as a stall. */
     Outcome askForPart(Request.Builder request) {
-        deadline.recordProgress();
+        job.advanced();
         try {
             return ask(request);
         } catch (Failure e) {
@@ -242,14 +244,14 @@ public final class RemoteSnapshots {
     /** Sends a request, with retries. Runs {@code onBusy} after each BUSY answer. */
     private Outcome ask(Request.Builder request, Runnable onBusy) {
         while (true) {
-            Outcome outcome = attempt(request, deadline.requestTimeout());
+            Outcome outcome = attempt(request, job.requestTimeout(Globals.REQUEST_TIMEOUT));
             if (outcome.ok()) {
                 return outcome;
             }
             if (outcome.code() == ErrorCode.BUSY) {
                 onBusy.run();
             }
-            deadline.awaitRetry(failure(outcome));
+            job.awaitRetry(failure(outcome));
         }
     }
 

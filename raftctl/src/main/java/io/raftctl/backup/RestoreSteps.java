@@ -2,9 +2,9 @@ package io.raftctl.backup;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.Job;
 import io.raftctl.cluster.WriteBatches;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
@@ -14,7 +14,6 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Restore;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +34,7 @@ public final class RestoreSteps {
 
     private final String activity;
     private final ClusterClient client;
-    private final TransferDeadline deadline;
+    private final Job job;
     private final ByteString id;
     private long next;
 
@@ -45,20 +44,17 @@ public final class RestoreSteps {
      */
     private long revision;
 
-    public RestoreSteps(String activity, UUID id, ClusterClient client, TransferDeadline deadline) {
+    public RestoreSteps(String activity, UUID id, ClusterClient client, Job job) {
         this.id = Uuids.bytes(id);
         this.activity = activity;
         this.client = client;
-        this.deadline = deadline;
+        this.job = job;
     }
 
     /** Returns the steps of an import, which fails after {@code --timeout} without progress. */
     public static RestoreSteps ofImport(Globals globals, ClusterClient client, Duration timeout) {
         return new RestoreSteps(
-                "import",
-                UUID.randomUUID(),
-                client,
-                new TransferDeadline(globals, timeout, "--timeout", SnapshotTimeouts.NO_LIMIT));
+                "import", UUID.randomUUID(), client, Job.withoutEnd(globals, timeout));
     }
 
     public long revision() {
@@ -67,7 +63,7 @@ public final class RestoreSteps {
 
     /** Begins an import of a store at a revision, or a restore if that is 0. */
     public void begin(RestoreTotals totals, long importedRevision) {
-        deadline.recordProgress();
+        job.advanced();
         Restore.Begin.Builder begin = Restore.Begin.newBuilder()
                 .setItems(totals.items())
                 .setBytes(totals.bytes())
@@ -144,9 +140,9 @@ public final class RestoreSteps {
 
     private void stage(Restore step, ByteString body) {
         while (true) {
-            Outcome outcome = call(step, body, deadline.requestTimeout());
+            Outcome outcome = call(step, body, job.requestTimeout(Globals.REQUEST_TIMEOUT));
             if (outcome.ok()) {
-                deadline.recordProgress();
+                job.advanced();
                 revision = Math.max(revision, outcome.response().getWritten().getRevision());
                 return;
             }
@@ -158,10 +154,10 @@ public final class RestoreSteps {
     private void retryOrFail(Outcome outcome) {
         switch (outcome.code()) {
             case UNKNOWN_OUTCOME ->
-                deadline.awaitRetry(
+                job.awaitRetry(
                         Failure.of(outcome).withMessage("the leader did not confirm the request"));
             case UNREACHABLE, NO_LEADER, NO_QUORUM, BUSY, NO_SPACE ->
-                deadline.awaitRetry(Failure.of(outcome));
+                job.awaitRetry(Failure.of(outcome));
             // The cluster has discarded the unfinished restore. Report FAILED, because a user
             // would take NOT_FOUND to mean that the snapshot file is missing.
             case NOT_FOUND ->
@@ -178,14 +174,15 @@ public final class RestoreSteps {
     public long commit(
             Request.Builder request, Restore.Commit.Builder step, UnaryOperator<Failure> advice) {
         Request commit = request.setRestore(step().setCommit(step))
-                .setPatient(!deadline.isLimited())
+                .setPatient(!job.isLimited())
                 .build();
         // A commit that turns authentication on takes the right to repeat it.
         boolean locksOut = step.getAccounts().getEnabled();
         boolean mayBeCommitted = false;
         while (true) {
             try {
-                Outcome outcome = client.call(commit, ByteString.EMPTY, deadline.requestTimeout());
+                Outcome outcome = client.call(
+                        commit, ByteString.EMPTY, job.requestTimeout(Globals.REQUEST_TIMEOUT));
                 if (outcome.ok()) {
                     return outcome.response().getWritten().getRevision();
                 }

@@ -33,8 +33,8 @@ public final class Revisions {
         long first = state.index();
         while (state.revision() < revision && state.index() < log.lastIndex()) {
             Failure.checkInterrupted();
-            globals.delayedProgress()
-                    .show(
+            globals.progress()
+                    .showIfSlow(
                             state.index() - first,
                             log.lastIndex() - first,
                             "Searching revision " + revision);

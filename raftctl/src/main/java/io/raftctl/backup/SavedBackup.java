@@ -102,7 +102,7 @@ public record SavedBackup(
      */
     static Path newestIn(Path directory, Globals globals) {
         Map<String, SavedBackup> newest = new TreeMap<>();
-        List<SavedBackup> all = in(directory, globals.delayedProgress());
+        List<SavedBackup> all = in(directory, globals.progress());
         for (SavedBackup backup : all) {
             if (backup.contents != null) {
                 newest.merge(

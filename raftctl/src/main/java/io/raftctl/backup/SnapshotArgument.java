@@ -58,6 +58,6 @@ public final class SnapshotArgument {
             throw Failure.usage("cannot read a snapshot from a terminal")
                     .withNext("name a file, or pipe the snapshot into this command");
         }
-        return new InputFile(path(), globals.console().in(), globals.delayedProgress());
+        return new InputFile(path(), globals.console().in(), globals.progress());
     }
 }

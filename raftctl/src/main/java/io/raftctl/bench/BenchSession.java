@@ -4,7 +4,6 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Flag;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
-import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
 import io.raftd.client.ClientOptions;
@@ -141,14 +140,14 @@ final class BenchSession {
     private long delete(boolean aborted) {
         Interrupts interrupts = Interrupts.ofThisThread();
         try (interrupts;
-                ClusterClient client = client();
-                ProgressReporter progress = globals.get().progress()) {
+                ClusterClient client = client()) {
             StoredKeys stored = new StoredKeys(client, keys);
             if (aborted) {
                 stored.awaitPendingWrites();
             }
             return stored.delete(
-                    value -> runs.stream().anyMatch(run -> run.wrote(value)), progress);
+                    value -> runs.stream().anyMatch(run -> run.wrote(value)),
+                    globals.get().progress());
         } catch (Failure e) {
             String cause = Thread.interrupted() ? "interrupted" : e.getMessage();
             throw new Failure(

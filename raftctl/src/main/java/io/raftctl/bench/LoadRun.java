@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.raftctl.bench.ReadBackCheck.Verification;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftctl.cli.ProgressReporter;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.LoadClient.Aim;
 import io.raftd.protocol.ErrorCode;
@@ -113,8 +112,7 @@ final class LoadRun {
             LoadPlan plan, String label, Duration interval, Consumer<LoadResult> listener) {
         Aim aim = plan.stale() ? Aim.SPREAD : Aim.LEADER;
         KeyPicker keys = new KeyPicker(plan.distribution(), plan.keys(), random.nextLong());
-        try (ClientTraffic traffic = new ClientTraffic(reach, cluster, plan.clients(), aim);
-                ProgressReporter progress = globals.progress()) {
+        try (ClientTraffic traffic = new ClientTraffic(reach, cluster, plan.clients(), aim)) {
             if (fence != null) {
                 traffic.fence(fence, () -> globals.fence().lost("bench has stopped"));
             }
@@ -125,12 +123,13 @@ final class LoadRun {
             long total = plan.warmup().plus(plan.duration()).toSeconds();
             LoadResult measured = loop.run((soFar, elapsedNs, rate) -> {
                 listener.accept(soFar);
-                progress.show(
-                        plan.maxRequests() > 0
-                                ? soFar.ops()
-                                : TimeUnit.NANOSECONDS.toSeconds(elapsedNs),
-                        plan.maxRequests() > 0 ? plan.maxRequests() : total,
-                        progressText(label, soFar, rate));
+                globals.progress()
+                        .show(
+                                plan.maxRequests() > 0
+                                        ? soFar.ops()
+                                        : TimeUnit.NANOSECONDS.toSeconds(elapsedNs),
+                                plan.maxRequests() > 0 ? plan.maxRequests() : total,
+                                progressText(label, soFar, rate));
             });
             writes = loop.writes();
             return measured;

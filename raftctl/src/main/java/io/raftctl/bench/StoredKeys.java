@@ -1,7 +1,6 @@
 package io.raftctl.bench;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.KeyCursor;
@@ -11,7 +10,6 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Item;
 import io.raftd.protocol.wire.Scan;
 import io.raftd.text.Step;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

@@ -42,11 +42,11 @@ public final class Clients {
 
     /**
      * Creates a client for work that grows with the data. Once that has begun, its timeout defaults
-     * to {@link Globals#STALL_TIMEOUT}.
+     * to {@link Job#STALL_TIMEOUT}.
      */
     public ClusterClient forBulk() {
         ClusterClient client = create();
-        client.setLaterTimeout(globals.timeout(Globals.STALL_TIMEOUT));
+        client.setLaterTimeout(globals.timeout(Job.STALL_TIMEOUT));
         return client;
     }
 
@@ -83,7 +83,7 @@ public final class Clients {
 
     /** Creates a client that logs in as this user instead of the command line's. */
     public ClusterClient as(Login login) {
-        return watchedClient(reach(Globals.STALL_TIMEOUT).withLogin(login), connection.memory());
+        return watchedClient(reach(Job.STALL_TIMEOUT).withLogin(login), connection.memory());
     }
 
     /** Creates a client for transactions, locks and watches. */

@@ -29,9 +29,6 @@ public final class Globals {
     /** The default timeout of a single request. */
     public static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
-    /** How long work that grows with the data may go without progress, by default. */
-    public static final Duration STALL_TIMEOUT = Duration.ofSeconds(30);
-
     private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(2);
 
     private final Syntax syntax = new Syntax();
@@ -50,7 +47,7 @@ public final class Globals {
     private final Option<Color> color;
     private final Flag quiet;
     private @Nullable Output output;
-    private @Nullable DelayedProgress delayed;
+    private @Nullable ProgressReporter progress;
 
     Globals(Console console, CommandRunner runner, String... args) {
         this(console, runner, new Invocation(null, "", null, args));
@@ -276,36 +273,22 @@ public final class Globals {
         }
     }
 
-    /** Creates a progress reporter for a long operation. */
     public ProgressReporter progress() {
-        return reporter(this::clearProgress);
-    }
-
-    /** Returns the reporter for work that is long only if there is much data. */
-    public DelayedProgress delayedProgress() {
-        if (delayed == null) {
-            delayed = new DelayedProgress(machine(), reporter(() -> {}));
+        if (progress == null) {
+            boolean terminal = console.isTerminal("STDERR");
+            boolean silent = quiet.isSet() || !terminal && format().isJson();
+            progress = new ProgressReporter(machine(), console.err(), terminal, silent);
+            if (terminal) {
+                interruptNotice.watch(progress, machine());
+            }
         }
-        return delayed;
+        return progress;
     }
 
     /** Makes space for other output. */
     void clearProgress() {
-        if (delayed != null) {
-            delayed.giveWay();
+        if (progress != null) {
+            progress.giveWay();
         }
-    }
-
-    private ProgressReporter reporter(Runnable beforeShowing) {
-        boolean terminal = console.isTerminal("STDERR");
-        ProgressReporter reporter = new ProgressReporter(
-                console.err(),
-                terminal,
-                quiet.isSet() || !terminal && format().isJson(),
-                beforeShowing);
-        if (terminal) {
-            interruptNotice.watch(reporter, machine());
-        }
-        return reporter;
     }
 }

@@ -69,6 +69,25 @@ public final class SharedOptions {
         return syntax.flag("--dry-run", about);
     }
 
+    /** How long a {@link Job} may go without progress. */
+    public static Value<Duration> stallTimeout(Syntax syntax, String about) {
+        return syntax.duration("--stall-timeout DURATION", about).orElse(Job.STALL_TIMEOUT);
+    }
+
+    /** Declares the {@link #stallTimeout} of a verb that transfers a snapshot. */
+    public static Value<Duration> transferStall(Syntax syntax) {
+        return stallTimeout(syntax, """
+                fail after this long without progress (default 30s); the total time is unlimited
+                unless you give --timeout
+                """);
+    }
+
+    /** Declares the {@link #stallTimeout} of a verb that adds members. */
+    public static Value<Duration> joinStall(Syntax syntax) {
+        return stallTimeout(
+                syntax, "give up if a new member makes no progress for this long (default 30s)");
+    }
+
     /** Overrides the check of passwords, and no other. */
     public static Flag insecure(Syntax syntax) {
         return syntax.flag("--insecure", "copy keys that need a login to where they need none");

@@ -1,15 +1,13 @@
 package io.raftctl.cluster;
 
 import com.google.protobuf.ByteString;
-
-import io.raftctl.cli.DelayedProgress;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Machine;
+import io.raftctl.cli.ProgressReporter;
 import io.raftctl.view.ClusterView;
 import io.raftctl.view.NodeView;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
-
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -26,13 +24,13 @@ public final class CatchUpWatch {
 
     private final Machine machine;
     private final long beganAt;
-    private final DelayedProgress progress;
+    private final ProgressReporter progress;
     private final Map<ByteString, Member> members = new HashMap<>();
 
     public CatchUpWatch(Globals globals) {
         machine = globals.machine();
         beganAt = machine.nanoTime();
-        progress = globals.delayedProgress();
+        progress = globals.progress();
     }
 
     /**
@@ -88,9 +86,9 @@ public final class CatchUpWatch {
             }
             TransferWatch.Activity activity = TransferWatch.activity(view, node);
             if (activity != null && transfer.hasAdvanced(view, node)) {
-                progress.show(activity.doneBytes(), activity.totalBytes(), activity.text());
+                progress.showIfSlow(activity.doneBytes(), activity.totalBytes(), activity.text());
             } else if (status.getAppliedIndex() > applied) {
-                progress.show(
+                progress.showIfSlow(
                         status.getAppliedIndex(),
                         goal,
                         node.name() + " is catching up: "

@@ -7,7 +7,6 @@ import io.raftctl.cluster.KeyTally;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.AccountList;
 import io.raftd.protocol.wire.KeyValue;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -52,15 +51,13 @@ record EarlierImport(Globals globals, KeySource etcd, ImportTarget target, long 
     /** Returns the imported keys that etcd lacks. */
     private KeyTally droppedKeys() {
         KeyTally dropped = new KeyTally(NAMED);
-        try (CopyProgress progress = new CopyProgress(globals)) {
-            Consumer<KeyValue> passed = progress.keys("Comparing", etcd.count());
-            for (KeyMerge.Match match : KeyMerge.of(etcd.keys(), target.keys())) {
-                KeyValue copy = match.right();
-                if (match.left() != null) {
-                    passed.accept(match.left());
-                } else if (copy != null && isImported(copy)) {
-                    dropped.add(copy);
-                }
+        Consumer<KeyValue> passed = globals.progress().keys("Comparing", etcd.count());
+        for (KeyMerge.Match match : KeyMerge.of(etcd.keys(), target.keys())) {
+            KeyValue copy = match.right();
+            if (match.left() != null) {
+                passed.accept(match.left());
+            } else if (copy != null && isImported(copy)) {
+                dropped.add(copy);
             }
         }
         return dropped;

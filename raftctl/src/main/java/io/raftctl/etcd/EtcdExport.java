@@ -1,14 +1,12 @@
 package io.raftctl.etcd;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
-
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -156,11 +154,10 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
             EtcdSource etcd,
             Consumer<KeyValue> visitor,
             KeyComparison.Differences differences) {
-        try (CopyProgress progress = new CopyProgress(globals)) {
-            Consumer<KeyValue> each = progress.keys(activity, source.count())
-                    .andThen(visitor)
-                    .andThen(item -> target.renewDueLeases());
-            return KeyComparison.ofExport(source, etcd.keys(), each, differences);
-        }
+        Consumer<KeyValue> each = globals.progress()
+                .<KeyValue>keys(activity, source.count())
+                .andThen(visitor)
+                .andThen(item -> target.renewDueLeases());
+        return KeyComparison.ofExport(source, etcd.keys(), each, differences);
     }
 }

@@ -14,6 +14,7 @@ import io.raftd.etcd.wire.KeyValuePair;
 import io.raftd.etcd.wire.StoredLease;
 import io.raftd.etcd.wire.StoredRole;
 import io.raftd.etcd.wire.StoredUser;
+import io.raftd.files.ByteMeters;
 import io.raftd.files.FileProblem;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.MvccCommand;
@@ -30,6 +31,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 
 /**
  * The keys, leases, users and roles in a database of etcd.
@@ -52,12 +54,6 @@ final class EtcdSnapshot implements KeySource {
     private long compacted;
     private long revision = 1;
 
-    /** Receives the progress of a pass over the file, in bytes. */
-    @FunctionalInterface
-    interface Progress {
-        void show(String activity, long done, long total);
-    }
-
     private EtcdSnapshot(String name, BoltFile file) {
         this.name = name;
         this.file = file;
@@ -68,11 +64,11 @@ final class EtcdSnapshot implements KeySource {
      *
      * @throws DamageException if the file is damaged
      */
-    static EtcdSnapshot read(String name, FileChannel channel, KeyRange range, Progress progress) {
+    static EtcdSnapshot read(String name, FileChannel channel, KeyRange range, ByteMeters meters) {
         try {
             EtcdSnapshot snapshot = new EtcdSnapshot(name, new BoltFile(name, channel));
             try {
-                snapshot.load(range, progress);
+                snapshot.load(range, meters);
             } finally {
                 snapshot.checkUnchanged();
             }
@@ -84,13 +80,14 @@ final class EtcdSnapshot implements KeySource {
         }
     }
 
-    private void load(KeyRange range, Progress progress) throws IOException {
+    private void load(KeyRange range, ByteMeters meters) throws IOException {
         if (file.hasChecksum()) {
-            file.verify(done -> progress.show("Verifying", done, file.size()));
+            file.verify(pass(meters, "Verifying"));
         }
+        LongConsumer reading = pass(meters, "Reading");
         file.forEach("key", (key, value, place) -> {
             addChange(range, key, value, place);
-            progress.show("Reading", file.visitedBytes(), file.size());
+            reading.accept(file.visitedBytes());
         });
         // A compaction may have removed the newest change, if that was a deletion.
         file.forEach("meta", (key, value, place) -> {
@@ -175,6 +172,16 @@ final class EtcdSnapshot implements KeySource {
             throw new Failure(ErrorCode.FAILED, name + " changed while it was read")
                     .withNext("stop etcd, or import from it with --endpoints");
         }
+    }
+
+    /** Begins a pass over the file. The result takes the number of bytes so far. */
+    private LongConsumer pass(ByteMeters meters, String activity) {
+        LongConsumer meter = meters.begin(activity, file.size());
+        long[] before = {0};
+        return done -> {
+            meter.accept(done - before[0]);
+            before[0] = done;
+        };
     }
 
     private static Failure unreadable(String name, IOException e) {

@@ -71,12 +71,11 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
     }
 
     private KeyComparison check(RestoreTotals totals) {
-        try (CopyProgress progress = new CopyProgress(globals)) {
-            Consumer<KeyValue> each = progress.keys("Checking", source.count())
-                    .andThen(target::checkSize)
-                    .andThen(item -> totals.add(pair(item)));
-            return KeyComparison.ofExactImport(source, target.keys(), each);
-        }
+        Consumer<KeyValue> each = globals.progress()
+                .<KeyValue>keys("Checking", source.count())
+                .andThen(target::checkSize)
+                .andThen(item -> totals.add(pair(item)));
+        return KeyComparison.ofExactImport(source, target.keys(), each);
     }
 
     private void confirm(KeyComparison comparison, AccountList replaced) {
@@ -102,9 +101,8 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
             commit.setAccounts(accounts);
         }
         Interrupts interrupts = Interrupts.ofThisThread();
-        try (interrupts;
-                CopyProgress progress = new CopyProgress(globals)) {
-            stage(totals, leases, progress.keys("Sending", source.count()));
+        try (interrupts) {
+            stage(totals, leases, globals.progress().keys("Sending", source.count()));
             return steps.commit(Request.newBuilder(), commit, cause -> unknown(cause, accounts));
         } catch (Failure e) {
             throw e.code() == ErrorCode.COMPARE_FAILED

@@ -123,7 +123,7 @@ final class ImportEtcdCommand extends Verb {
                     .withNext("name a file, or pipe the backup into this command");
         }
         InputFile input =
-                new InputFile(path, globals().console().in(), globals().delayedProgress());
+                new InputFile(path, globals().console().in(), globals().progress());
         try (RewindableFile opened = RewindableFile.open(input, scratch());
                 ClusterClient client = globals().clients().create(EtcdOptions.TIMEOUT);
                 ImportTarget target = new ImportTarget(client, range())) {
@@ -146,9 +146,7 @@ final class ImportEtcdCommand extends Verb {
     }
 
     private EtcdSnapshot read(String name, FileChannel channel) {
-        try (CopyProgress progress = new CopyProgress(globals())) {
-            return EtcdSnapshot.read(name, channel, range(), progress);
-        }
+        return EtcdSnapshot.read(name, channel, range(), globals().progress());
     }
 
     /** Imports exactly if it can. {@code origin} is the snapshot, or the etcd that sent it. */

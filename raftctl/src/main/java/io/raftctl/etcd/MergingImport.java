@@ -1,16 +1,15 @@
 package io.raftctl.etcd;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.Job;
 import io.raftctl.cluster.WriteBatches;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -163,15 +162,13 @@ record MergingImport(
     }
 
     private KeyComparison compare(String activity, Consumer<KeyValue> unequal) {
-        try (CopyProgress progress = new CopyProgress(globals)) {
-            return KeyComparison.ofMerge(
-                    source,
-                    target.keys(),
-                    progress.keys(activity, source.count()),
-                    force,
-                    spared,
-                    unequal);
-        }
+        return KeyComparison.ofMerge(
+                source,
+                target.keys(),
+                globals.progress().keys(activity, source.count()),
+                force,
+                spared,
+                unequal);
     }
 
     private Failure explain(Failure failure) {
@@ -184,12 +181,7 @@ record MergingImport(
 
     /** Explains the failure of a copy that has changed some keys, and can be continued. */
     static Failure partlyDone(String copy, long keys, Failure cause) {
-        return new Failure(
-                        ErrorCode.PARTLY_DONE,
-                        "the " + copy + " stopped after " + Phrases.count(keys, "key") + ": "
-                                + cause.getMessage(),
-                        cause.endpoints())
-                .withDetails(cause.details())
+        return Job.partlyDone("the " + copy + " stopped after " + Phrases.count(keys, "key"), cause)
                 .withNext(cause.next())
                 .then(Step.of("run this command again to continue"));
     }

@@ -12,6 +12,7 @@ import io.raftd.etcd.wire.RangeRequest;
 import io.raftd.etcd.wire.RangeResponse;
 import io.raftd.etcd.wire.SnapshotRequest;
 import io.raftd.etcd.wire.SnapshotResponse;
+import io.raftd.text.Phrases;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -49,9 +50,8 @@ record SnapshotDownload(Globals globals, Path scratch, FileChannel file) {
                         .build(),
                 RangeResponse.parser());
         Duration timeout = globals.timeout(EtcdOptions.TIMEOUT);
-        try (CopyProgress progress = new CopyProgress(globals);
-                GrpcStream<SnapshotResponse> stream = member.stream(
-                        "/etcdserverpb.Maintenance/Snapshot", SnapshotResponse.parser())) {
+        try (GrpcStream<SnapshotResponse> stream =
+                member.stream("/etcdserverpb.Maintenance/Snapshot", SnapshotResponse.parser())) {
             stream.send(SnapshotRequest.getDefaultInstance());
             stream.halfClose();
             long done = 0;
@@ -61,7 +61,9 @@ record SnapshotDownload(Globals globals, Path scratch, FileChannel file) {
                 }
                 write(part.getBlob().asReadOnlyByteBuffer(), done);
                 done += part.getBlob().size();
-                progress.show("Downloading", done, done + part.getRemainingBytes());
+                long total = done + part.getRemainingBytes();
+                globals.progress()
+                        .showIfSlow(done, total, "Downloading: " + Phrases.sizeOf(done, total));
             }
             return done > 0;
         }

@@ -120,7 +120,7 @@ final class KvExportCommand extends Verb {
         long revision = at.get() == null ? 0 : KvCommand.revision("--at", at.get());
         try (ClusterClient client = globals().clients().forBulk()) {
             KvRequests requests = new KvRequests(globals(), client);
-            LongConsumer meter = globals().delayedProgress().begin("Exporting", ByteMeters.UNKNOWN);
+            LongConsumer meter = globals().progress().begin("Exporting", ByteMeters.UNKNOWN);
             PinnedRange pinned = new PinnedRange("export", revision, next -> {
                 TxnResult.OpResult page = requests.range(next, false);
                 meter.accept(page.getSerializedSize());

@@ -51,8 +51,8 @@ final class KvHistoryCommand extends Verb {
         for (ChangePage page = first; page.getThrough() < first.getRevision(); ) {
             page = requests.changes(wanted, page.getThrough() + 1, page.getSkip());
             globals()
-                    .delayedProgress()
-                    .show(
+                    .progress()
+                    .showIfSlow(
                             page.getThrough() - first.getOldest(),
                             first.getRevision() - first.getOldest(),
                             "Searching revision "

@@ -9,8 +9,7 @@ import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Flag;
-import io.raftctl.cli.Interrupts;
-import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cli.Job;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
@@ -39,10 +38,6 @@ import org.jspecify.annotations.Nullable;
  * with the stored keys. It then writes the new and changed keys in batches.
  */
 final class KvImportCommand extends Verb {
-    /**
-     * The minimum number of keys for which progress is shown. A smaller import ends too quickly.
-     */
-    private static final int KEYS_FOR_PROGRESS = 5000;
 
     private final Value<Path> path = syntax.path(
                     "FILE", "the file (default -, which is standard input)")
@@ -74,7 +69,7 @@ final class KvImportCommand extends Verb {
                     .withNext(Step.run("kv", "import", "FILE"));
         }
         InputFile input =
-                new InputFile(path.get(), globals().console().in(), globals().delayedProgress());
+                new InputFile(path.get(), globals().console().in(), globals().progress());
         try (ImportFile file = new ImportFile(
                         input,
                         RewindableFile.scratch(globals().console().environment()),
@@ -117,28 +112,14 @@ final class KvImportCommand extends Verb {
     /** {@code allNew} says that the plan found none of the keys, so none can be left out. */
     private Pass write(ClusterClient client, ImportFile file, boolean allNew) {
         Pass pass = new Pass(client);
-        Interrupts interrupts = Interrupts.ofThisThread();
-        try (interrupts) {
-            pass.run(
-                    file,
-                    "Importing",
-                    allNew ? pass::create : batch -> pass.compare(batch, pass::write));
-            return pass;
-        } catch (Failure | IOException e) {
-            Failure cause = Thread.currentThread().isInterrupted() && e instanceof IOException
-                    ? new Failure(ErrorCode.INTERRUPTED, "interrupted")
-                    : Failure.of(e);
-            if (!pass.changed) {
-                throw cause;
-            }
-            throw new Failure(
-                            ErrorCode.PARTLY_DONE,
-                            "the import stopped after " + pass.keys + " of "
-                                    + Phrases.count(file.keys(), "key"),
-                            cause.endpoints())
-                    .withDetails(List.of("the next write failed: " + cause.getMessage()))
-                    .withNext("remove the cause, and run this command again");
-        }
+        Consumer<List<OldKey>> write =
+                allNew ? pass::create : batch -> pass.compare(batch, pass::write);
+        return Job.inSteps(
+                () -> pass.run(file, "Importing", write),
+                () -> pass.changed
+                        ? "the import stopped after " + pass.keys + " of "
+                                + Phrases.count(file.keys(), "key")
+                        : null);
     }
 
     /** One pass over the file, which counts how it differs from the stored keys. */
@@ -167,26 +148,25 @@ final class KvImportCommand extends Verb {
             leases = new NewLeases(globals().machine(), client);
         }
 
-        void run(ImportFile file, String activity, Consumer<List<OldKey>> action)
+        Pass run(ImportFile file, String activity, Consumer<List<OldKey>> action)
                 throws IOException {
-            try (ProgressReporter progress = globals().progress()) {
-                // The comparison is larger than the write, so it decides what fits.
-                var batches = new WriteBatches<OldKey>(client, Pass::comparison, batch -> {
-                    try {
-                        action.accept(batch);
-                    } catch (Failure e) {
-                        throw e.code() == ErrorCode.TOO_LARGE ? tooLarge(e, batch.getFirst()) : e;
-                    }
-                    if (file.keys() >= KEYS_FOR_PROGRESS) {
-                        progress.show(
+            // The comparison is larger than the write, so it decides what fits.
+            var batches = new WriteBatches<OldKey>(client, Pass::comparison, batch -> {
+                try {
+                    action.accept(batch);
+                } catch (Failure e) {
+                    throw e.code() == ErrorCode.TOO_LARGE ? tooLarge(e, batch.getFirst()) : e;
+                }
+                globals()
+                        .progress()
+                        .showIfSlow(
                                 keys,
                                 file.keys(),
                                 activity + " key " + keys + " of " + file.keys());
-                    }
-                });
-                file.forEach(put -> batches.add(put, put.key(), put.value()));
-                batches.flush();
-            }
+            });
+            file.forEach(put -> batches.add(put, put.key(), put.value()));
+            batches.flush();
+            return this;
         }
 
         /** Compares a batch and passes on its changes. */

@@ -4,8 +4,7 @@ import com.google.protobuf.ByteString;
 import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftctl.cli.Interrupts;
-import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cli.Job;
 import io.raftctl.output.Json;
 import io.raftd.keys.LockKeys;
 import io.raftd.protocol.ErrorCode;
@@ -16,6 +15,7 @@ import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -84,35 +84,29 @@ record PrefixDeletion(
 
     /** Deletes the keys in ascending order. The result has their total and the last revision. */
     private TxnResult inBatches(KeySpan all, long size, long expected) {
-        long deleted = 0;
-        Interrupts interrupts = Interrupts.ofThisThread();
-        try (interrupts;
-                ProgressReporter progress = requests.globals().progress()) {
-            for (KeySpan rest = all; ; ) {
-                ByteString next = keyAfterBatch(rest, size);
-                TxnResult result = delete(
-                        next == null ? rest : rest.toBuilder().setEnd(next).build());
-                deleted += result.getDeleted();
-                if (next == null) {
-                    return result.toBuilder().setDeleted(deleted).build();
-                }
-                rest = rest.toBuilder().setKey(next).build();
-                long total = Math.max(expected, deleted + 1);
-                progress.show(deleted, total, "Deleted " + deleted + " of " + total + " keys");
+        AtomicLong deleted = new AtomicLong();
+        return Job.inSteps(
+                () -> inBatches(all, size, expected, deleted),
+                () -> deleted.get() == 0
+                        ? null
+                        : "the deletion stopped after " + deleted + " of "
+                                + Phrases.count(Math.max(expected, deleted.get()), "key"));
+    }
+
+    private TxnResult inBatches(KeySpan all, long size, long expected, AtomicLong count) {
+        for (KeySpan rest = all; ; ) {
+            ByteString next = keyAfterBatch(rest, size);
+            TxnResult result =
+                    delete(next == null ? rest : rest.toBuilder().setEnd(next).build());
+            long deleted = count.addAndGet(result.getDeleted());
+            if (next == null) {
+                return result.toBuilder().setDeleted(deleted).build();
             }
-        } catch (Failure e) {
-            if (deleted == 0) {
-                throw e;
-            }
-            String stopped = "the deletion stopped after " + deleted + " of "
-                    + Phrases.count(Math.max(expected, deleted), "key");
-            if (Thread.currentThread().isInterrupted()) {
-                throw new Failure(ErrorCode.PARTLY_DONE, stopped)
-                        .withNext("run this command again");
-            }
-            throw new Failure(ErrorCode.PARTLY_DONE, stopped, e.endpoints())
-                    .withDetails(List.of("the next batch failed: " + e.getMessage()))
-                    .withNext("remove the cause, and run this command again");
+            rest = rest.toBuilder().setKey(next).build();
+            long total = Math.max(expected, deleted + 1);
+            requests.globals()
+                    .progress()
+                    .show(deleted, total, "Deleted " + deleted + " of " + total + " keys");
         }
     }
 

@@ -5,9 +5,9 @@ import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Flag;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.Job;
 import io.raftctl.cli.LockFence;
 import io.raftctl.cli.Option;
-import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
@@ -83,10 +83,9 @@ final class LeasesRevokeCommand extends Verb {
     private List<LeaseList.Entry> revoke(List<LeaseList.Entry> leases, @Nullable Fence fence) {
         List<LeaseList.Entry> revoked = new ArrayList<>();
         try (AsyncClient client = new AsyncClient(
-                        globals().clients().reach(Globals.REQUEST_TIMEOUT),
-                        globals().connection().cluster(),
-                        globals().connection().memory());
-                ProgressReporter progress = globals().progress()) {
+                globals().clients().reach(Globals.REQUEST_TIMEOUT),
+                globals().connection().cluster(),
+                globals().connection().memory())) {
             for (int from = 0; from < leases.size(); from += AT_ONCE) {
                 Failure.checkInterrupted();
                 List<LeaseList.Entry> batch =
@@ -110,20 +109,19 @@ final class LeasesRevokeCommand extends Verb {
                 if (failed != null) {
                     throw revoked.isEmpty() ? failed : partlyDone(revoked, failed);
                 }
-                if (from + AT_ONCE < leases.size()) {
-                    progress.show(
-                            from + AT_ONCE,
-                            leases.size(),
-                            "Revoked " + revoked.size() + " of " + leases.size() + " leases");
-                }
+                globals()
+                        .progress()
+                        .show(
+                                from + AT_ONCE,
+                                leases.size(),
+                                "Revoked " + revoked.size() + " of " + leases.size() + " leases");
             }
         }
         return revoked;
     }
 
     private static Failure partlyDone(List<LeaseList.Entry> revoked, Failure failed) {
-        return new Failure(ErrorCode.PARTLY_DONE, "revoked only " + describe(revoked))
-                .withDetails(List.of(failed.problem()))
+        return Job.partlyDone("revoked only " + describe(revoked), failed)
                 .withNext(Step.run("leases"));
     }
 

@@ -78,8 +78,7 @@ final class LogCompareCommand extends Verb {
         List<ComparedLog> logs = new ArrayList<>();
         List<Contents> found = new ArrayList<>();
         for (Path directory : directories.get()) {
-            try (DirectoryLog log =
-                    DirectoryLog.open(directory, globals().delayedProgress(), Scope.LOG)) {
+            try (DirectoryLog log = DirectoryLog.open(directory, globals().progress(), Scope.LOG)) {
                 logs.add(ComparedLog.of(log, directory));
                 found.add(log.contents());
             }

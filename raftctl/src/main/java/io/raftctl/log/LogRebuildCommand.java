@@ -164,7 +164,7 @@ final class LogRebuildCommand extends Verb {
     @Override
     protected void run() {
         try (LogMaintenance log =
-                LogMaintenance.open(directory.get(), globals().delayedProgress(), dryRun.isSet())) {
+                LogMaintenance.open(directory.get(), globals().progress(), dryRun.isSet())) {
             LogMaintenance.Rebuild plan =
                     log.planRebuild((cluster, node) -> ask(cluster, node) == Rest.HAS_LEADER);
             RebuildDocument document =

@@ -36,7 +36,7 @@ final class LogRepairCommand extends Verb {
     @Override
     protected void run() {
         try (LogMaintenance log =
-                LogMaintenance.open(directory.get(), globals().delayedProgress(), dryRun.isSet())) {
+                LogMaintenance.open(directory.get(), globals().progress(), dryRun.isSet())) {
             LogMaintenance.Repair plan = log.planRepair();
             TornTail torn = plan.torn();
             if (torn != null) {

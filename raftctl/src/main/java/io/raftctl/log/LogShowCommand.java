@@ -6,7 +6,6 @@ import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Flag;
 import io.raftctl.cli.Option;
-import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.TypedTime;
 import io.raftctl.cli.Value;
@@ -177,7 +176,7 @@ final class LogShowCommand extends Verb {
 
     private void showStopped(Path directory) {
         Scope scope = looksBack() ? Scope.ARCHIVE : Scope.LOG;
-        try (DirectoryLog log = DirectoryLog.open(directory, globals().delayedProgress(), scope)) {
+        try (DirectoryLog log = DirectoryLog.open(directory, globals().progress(), scope)) {
             Rows rows = new Rows(last.get());
             long first = list(log, begin(), end(), System::currentTimeMillis, rows);
             finish(rows, first, log.contents().node(), log.oldestFound());
@@ -252,9 +251,7 @@ final class LogShowCommand extends Verb {
         Predicate<LogEntry> wanted = _ -> true;
         if (since != null) {
             LogTimes times;
-            try (ProgressReporter progress = globals().progress()) {
-                times = new LogTimes(log, from, progress::show);
-            }
+            times = new LogTimes(log, from, globals().progress()::show);
             long nowMs = clock.getAsLong();
             first = firstSince(since, nowMs, times, from);
             if (first > log.lastIndex()) {
@@ -365,7 +362,7 @@ final class LogShowCommand extends Verb {
                 endPage();
                 if (next <= end && !follow.isSet()) {
                     String text = "Searching entry " + next + " of " + end;
-                    globals().delayedProgress().show(next - first, end - first, text);
+                    globals().progress().showIfSlow(next - first, end - first, text);
                 }
             });
         }

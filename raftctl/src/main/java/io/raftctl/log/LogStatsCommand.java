@@ -94,7 +94,7 @@ final class LogStatsCommand extends Verb {
             print(running());
             return;
         }
-        Contents contents = StoppedNode.check(directory, globals().delayedProgress());
+        Contents contents = StoppedNode.check(directory, globals().progress());
         print(stopped(contents));
         DefectReport.check(globals(), contents);
     }

@@ -2,9 +2,8 @@ package io.raftctl.log;
 
 import io.raftctl.backup.RemoteSnapshots;
 import io.raftctl.backup.RunningLog;
-import io.raftctl.backup.SnapshotTimeouts;
-import io.raftctl.backup.TransferDeadline;
 import io.raftctl.cli.Effect;
+import io.raftctl.cli.Job;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.PastVerifier;
@@ -38,9 +37,9 @@ final class LogVerifyCommand extends Verb {
             verifyRunning();
             return;
         }
-        Contents contents = StoppedNode.check(directory, globals().delayedProgress());
+        Contents contents = StoppedNode.check(directory, globals().progress());
         DefectReport.check(globals(), contents);
-        PastVerifier.verify(directory, contents, globals().delayedProgress());
+        PastVerifier.verify(directory, contents, globals().progress());
         print(contents.node(), contents.firstIndex(), contents.lastIndex());
     }
 
@@ -60,17 +59,17 @@ final class LogVerifyCommand extends Verb {
                 done = verified.getDone();
                 long last = Math.max(next - 1, stats.getLastIndex());
                 globals()
-                        .delayedProgress()
-                        .show(
+                        .progress()
+                        .showIfSlow(
                                 next - 1 - stats.getFirstIndex(),
                                 last - stats.getFirstIndex(),
                                 "Verifying entry " + (next - 1) + " of " + last);
             }
-            TransferDeadline deadline = SnapshotTimeouts.usual(globals());
+            Job job = Job.begin(globals(), Job.STALL_TIMEOUT);
             PastVerifier.verify(
-                    new RunningLog(new RemoteSnapshots(probe, log.node(), deadline)),
+                    new RunningLog(new RemoteSnapshots(probe, log.node(), job)),
                     stats.getFirstIndex(),
-                    globals().delayedProgress());
+                    globals().progress());
             print(log.node(), stats.getFirstIndex(), next - 1);
         }
     }

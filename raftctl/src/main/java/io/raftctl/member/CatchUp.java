@@ -3,7 +3,7 @@ package io.raftctl.member;
 import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cli.Job;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.TransferWatch;
@@ -36,8 +36,7 @@ final class CatchUp {
 
     private final Globals globals;
     private final ClusterProbe probe;
-    private final Duration stallTimeout;
-    private final Deadline deadline;
+    private final Job job;
     private final ArrayDeque<Sample> samples = new ArrayDeque<>();
     /** The average size of a log entry, or null until the leader's log statistics are requested. */
     private @Nullable Long bytesPerEntry;
@@ -45,43 +44,40 @@ final class CatchUp {
     /** The number of entries that the learner lacked at one moment. */
     private record Sample(long at, long left) {}
 
-    CatchUp(Globals globals, ClusterProbe probe, Duration stallTimeout, Deadline deadline) {
+    CatchUp(Globals globals, ClusterProbe probe, Job job) {
         this.globals = globals;
         this.probe = probe;
-        this.stallTimeout = stallTimeout;
-        this.deadline = deadline;
+        this.job = job;
     }
 
     /** Returns once the learner has caught up. Fails if it stalls or the deadline passes. */
     void await(Name learner) {
         samples.clear();
         bytesPerEntry = null;
-        Deadline stall = globals.deadline(stallTimeout);
+        job.advanced();
         long reached = 0;
         TransferWatch transfer = new TransferWatch();
-        try (ProgressReporter progress = globals.progress()) {
-            while (true) {
-                ClusterView view = probe.view(Inquiry.STATUS.quick().within(PROBE_TIMEOUT));
-                NodeView node = MemberArguments.find(view, learner);
-                JoinStep step = JoinStep.of(view, node);
-                if (step == JoinStep.READY && !TransferWatch.isUnderWay(node)) {
-                    return;
-                }
-                if (step == JoinStep.SUPERSEDED) {
-                    throw new Failure(
-                            ErrorCode.MISMATCH,
-                            learner.getNode() + " has lost its disk while it caught up");
-                }
-                NodeView.Progress stored = node == null ? null : node.progress();
-                long match = stored == null ? 0 : stored.matchIndex();
-                if (transfer.hasAdvanced(view, node) || match > reached) {
-                    stall = globals.deadline(stallTimeout);
-                }
-                reached = match;
-                show(progress, view, node, globals.machine().nanoTime());
-                check(stall, view, learner.getNode(), node);
-                globals.pause(INTERVAL);
+        while (true) {
+            ClusterView view = probe.view(Inquiry.STATUS.quick().within(PROBE_TIMEOUT));
+            NodeView node = MemberArguments.find(view, learner);
+            JoinStep step = JoinStep.of(view, node);
+            if (step == JoinStep.READY && !TransferWatch.isUnderWay(node)) {
+                return;
             }
+            if (step == JoinStep.SUPERSEDED) {
+                throw new Failure(
+                        ErrorCode.MISMATCH,
+                        learner.getNode() + " has lost its disk while it caught up");
+            }
+            NodeView.Progress stored = node == null ? null : node.progress();
+            long match = stored == null ? 0 : stored.matchIndex();
+            if (transfer.hasAdvanced(view, node) || match > reached) {
+                job.advanced();
+            }
+            reached = match;
+            show(view, node, globals.machine().nanoTime());
+            check(view, learner.getNode(), node);
+            globals.pause(INTERVAL);
         }
     }
 
@@ -93,24 +89,25 @@ final class CatchUp {
 
     /** Returns the time until which a busy leader is asked again. */
     Deadline patience() {
-        return globals.deadline(deadline.left(Duration.ZERO, stallTimeout));
+        job.advanced();
+        return globals.deadline(job.left(Duration.ZERO, job.stallTimeout()));
     }
 
-    private void check(Deadline stall, ClusterView view, String id, @Nullable NodeView node) {
+    private void check(ClusterView view, String id, @Nullable NodeView node) {
         if (Thread.currentThread().isInterrupted()) {
             throw new Failure(ErrorCode.INTERRUPTED, "interrupted while waiting for " + id);
         }
-        if (deadline.isOver()) {
+        if (job.isOver()) {
             throw new Failure(ErrorCode.WAIT_TIMED_OUT, id + " did not catch up before the timeout")
                     .withDetails(Assessment.of(view).about(id));
         }
-        if (stall.isOver()) {
+        if (job.isStalled()) {
             List<String> details = new ArrayList<>(List.of(describeProgress(view, node)));
             details.addAll(Assessment.of(view).about(id));
             throw new Failure(
                             ErrorCode.WAIT_TIMED_OUT,
                             id + " made no progress for "
-                                    + Phrases.duration(stallTimeout.toMillis()))
+                                    + Phrases.duration(job.stallTimeout().toMillis()))
                     .withDetails(details);
         }
     }
@@ -130,7 +127,7 @@ final class CatchUp {
         return "it has entries up to index " + progress.matchIndex() + heard;
     }
 
-    private void show(ProgressReporter bar, ClusterView view, @Nullable NodeView node, long now) {
+    private void show(ClusterView view, @Nullable NodeView node, long now) {
         NodeView leader = view.leaderNode();
         NodeView.Progress progress = node == null ? null : node.progress();
         if (node == null || progress == null || leader == null) {
@@ -139,19 +136,20 @@ final class CatchUp {
         TransferWatch.Activity transfer = TransferWatch.activity(view, node);
         if (transfer != null) {
             samples.clear();
-            transfer.show(bar);
+            transfer.show(job.progress());
             return;
         }
         long left = progress.lagEntries();
         Long millis = millisLeft(new Sample(now, left));
-        bar.show(
-                progress.matchIndex(),
-                progress.matchIndex() + left,
-                node.name() + " is catching up: " + Phrases.count(left, "entry", "entries")
-                        + " left"
-                        + (millis == null
-                                ? bytes(leader.name(), left)
-                                : ", " + TransferWatch.roughly(millis)));
+        job.progress()
+                .show(
+                        progress.matchIndex(),
+                        progress.matchIndex() + left,
+                        node.name() + " is catching up: " + Phrases.count(left, "entry", "entries")
+                                + " left"
+                                + (millis == null
+                                        ? bytes(leader.name(), left)
+                                        : ", " + TransferWatch.roughly(millis)));
     }
 
     /** Formats the estimated size of the entries, or returns "" if there is no estimate. */

@@ -3,7 +3,9 @@ package io.raftctl.member;
 import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.GeneralSteps;
+import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
+import io.raftctl.cli.Job;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.ChangeMembers.Name;
@@ -11,6 +13,7 @@ import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.io.Closeable;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -32,9 +35,9 @@ final class JoinProcedure implements Closeable {
     /** The result of the first step that has changed something. */
     private @Nullable MembersChanged first;
 
-    JoinProcedure(ChangeRequester changes, CatchUp catchUp) {
+    JoinProcedure(Globals globals, ChangeRequester changes, Duration stallTimeout) {
         this.changes = changes;
-        this.catchUp = catchUp;
+        catchUp = new CatchUp(globals, changes.probe(), Job.begin(globals, stallTimeout));
     }
 
     /**
@@ -159,19 +162,14 @@ final class JoinProcedure implements Closeable {
         if (cause.code() == ErrorCode.UNKNOWN_OUTCOME) {
             state = " joined, but the outcome of the last step is unknown";
         }
-        List<String> details = new ArrayList<>(cause.details());
-        details.add(0, cause.problem());
-        Failure failure = new Failure(
-                        ErrorCode.PARTLY_DONE,
-                        learners.isEmpty() ? "the change is not complete" : names + state,
-                        cause.endpoints())
-                .withDetails(details);
-        return (cause.code() == ErrorCode.REFUSED
-                        ? failure.withNext(cause.next())
-                        : cause.code() == ErrorCode.WAIT_TIMED_OUT
-                                        || cause.code() == ErrorCode.MISMATCH
-                                ? failure.withNext(Step.run("doctor"))
-                                : failure)
+        List<Step> advice = switch (cause.code()) {
+            case REFUSED -> cause.next();
+            case WAIT_TIMED_OUT, MISMATCH -> List.of(Step.run("doctor"));
+            default -> List.of();
+        };
+        return Job.partlyDone(
+                        learners.isEmpty() ? "the change is not complete" : names + state, cause)
+                .withNext(advice)
                 .then(GeneralSteps.RUN_AGAIN);
     }
 

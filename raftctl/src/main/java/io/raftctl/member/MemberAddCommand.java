@@ -4,6 +4,7 @@ import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Flag;
 import io.raftctl.cli.Option;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
@@ -17,6 +18,7 @@ import io.raftd.protocol.wire.ChangeMembers.Name;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.text.Step;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +42,7 @@ final class MemberAddCommand extends Verb {
             """);
     private final Flag noWait =
             syntax.flag("--no-wait", "add the node as a learner and return at once");
-    private final JoinTimeouts timeouts = new JoinTimeouts(syntax);
+    private final Value<Duration> stallTimeout = SharedOptions.joinStall(syntax);
     private final ChangeOptions options = new ChangeOptions(syntax);
 
     MemberAddCommand() {
@@ -114,7 +116,7 @@ final class MemberAddCommand extends Verb {
         if (options.isDryRun()) {
             return withPromotion(changes, changes.plan(node.asLearner(false)), node.asMember(true));
         }
-        try (JoinProcedure join = timeouts.startJoin(globals(), changes)) {
+        try (JoinProcedure join = new JoinProcedure(globals(), changes, stallTimeout.get())) {
             return finish(join, node.name(), join.admit(node, node.asLearner(false)));
         }
     }
@@ -148,7 +150,7 @@ final class MemberAddCommand extends Verb {
         if (options.isDryRun()) {
             return withPromotion(changes, kept, MemberArguments.info(member, true));
         }
-        try (JoinProcedure join = timeouts.startJoin(globals(), changes)) {
+        try (JoinProcedure join = new JoinProcedure(globals(), changes, stallTimeout.get())) {
             join.track(name);
             return finish(join, name, kept);
         }

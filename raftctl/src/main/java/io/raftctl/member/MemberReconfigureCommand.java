@@ -3,6 +3,7 @@ package io.raftctl.member;
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Option;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.Endpoint;
@@ -10,6 +11,7 @@ import io.raftd.protocol.NodeId;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.text.Phrases;
 import io.raftd.text.TypedText;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +23,7 @@ final class MemberReconfigureCommand extends Verb {
     private final Option<String> learnerList = syntax.text("--learners ID=ADDR,...", """
             all learners with their addresses; by default, there are none
             """);
-    private final JoinTimeouts timeouts = new JoinTimeouts(syntax);
+    private final Value<Duration> stallTimeout = SharedOptions.joinStall(syntax);
     private final ChangeOptions options = new ChangeOptions(syntax);
 
     MemberReconfigureCommand() {
@@ -65,7 +67,7 @@ final class MemberReconfigureCommand extends Verb {
                 return;
             }
             changes.confirm(description, plan, question);
-            try (JoinProcedure join = timeouts.startJoin(globals(), changes)) {
+            try (JoinProcedure join = new JoinProcedure(globals(), changes, stallTimeout.get())) {
                 changes.print(description, change.run(join));
             }
         }

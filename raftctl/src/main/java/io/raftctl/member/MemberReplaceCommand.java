@@ -5,6 +5,7 @@ import static io.raftctl.member.ChangeRequester.removal;
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Option;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.diagnosis.MemberLookup;
@@ -19,6 +20,7 @@ import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.text.HostPort;
 import io.raftd.text.ManualAction;
 import io.raftd.text.Step;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +44,7 @@ final class MemberReplaceCommand extends Verb {
             HOST:PORT of the new node; you can omit it if the new node is already a member, waits to
             join, or has the same id and address as OLD
             """);
-    private final JoinTimeouts timeouts = new JoinTimeouts(syntax);
+    private final Value<Duration> stallTimeout = SharedOptions.joinStall(syntax);
     private final ChangeOptions options = new ChangeOptions(syntax);
 
     /**
@@ -245,7 +247,7 @@ final class MemberReplaceCommand extends Verb {
                 description,
                 estimate(changes, old, successor, superseded),
                 question(old.name(), next.getNode()));
-        try (JoinProcedure join = timeouts.startJoin(globals(), changes)) {
+        try (JoinProcedure join = new JoinProcedure(globals(), changes, stallTimeout.get())) {
             if (joining != null) {
                 superseded.forEach(learner -> changes.request(removal(learner)));
                 join.admit(joining, admission(changes, joining, sameId));

@@ -47,8 +47,8 @@ final class RecoverApplyCommand extends Verb {
     protected void run() {
         PlanFile plan =
                 PlanFile.read(new InputFile(file.get(), globals().console().in()));
-        try (RecoverApply recovery = RecoverApply.open(
-                plan, directory.get(), globals().delayedProgress(), dryRun.isSet())) {
+        try (RecoverApply recovery =
+                RecoverApply.open(plan, directory.get(), globals().progress(), dryRun.isSet())) {
             ApplyDocument document = new ApplyDocument(plan, recovery, dryRun.isSet());
             if (!dryRun.isSet() && recovery.action() != Action.NOTHING) {
                 globals()

@@ -32,7 +32,7 @@ final class RecoverSurveyCommand extends Verb {
 
     @Override
     protected void run() {
-        Survivor survivor = Survivor.read(directory.get(), globals().delayedProgress());
+        Survivor survivor = Survivor.read(directory.get(), globals().progress());
         globals().output().indivisible().write(survivor.encode());
         globals().output().flush();
         if (survivor.damaged()) {

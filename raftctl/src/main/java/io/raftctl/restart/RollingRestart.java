@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.Job;
 import io.raftctl.cluster.CatchUpWatch;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
@@ -249,19 +250,20 @@ final class RollingRestart {
      * {@code --timeout}, the limit starts again while a member is catching up.
      */
     private ClusterView await(Duration limit, Function<ClusterPoll, @Nullable String> obstacle) {
-        Deadline deadline = globals.deadline(limit);
+        Job job = Job.begin(globals, limit);
         CatchUpWatch members = new CatchUpWatch(globals);
         while (true) {
-            boolean last = deadline.isOver();
+            boolean over = job.isOver();
+            boolean stalled = job.isStalled();
             ClusterPoll poll = poll();
             checkSameProcesses(poll);
             String problem = obstacle.apply(poll);
             if (problem == null) {
                 return poll.view();
             }
-            if (members.hasAdvanced(poll.view()) && !globals.hasTimeout()) {
-                deadline = globals.deadline(limit);
-            } else if (last) {
+            if (members.hasAdvanced(poll.view()) && !over) {
+                job.advanced();
+            } else if (over || stalled) {
                 throw new Failure(
                         ErrorCode.REFUSED,
                         problem + " (waited " + Phrases.duration(limit.toMillis()) + ")");

@@ -2,11 +2,10 @@ package io.raftctl.snapshot;
 
 import io.raftctl.backup.NodeAttempts;
 import io.raftctl.backup.RemoteSnapshots;
-import io.raftctl.backup.TransferDeadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.Job;
 import io.raftctl.cli.OutputFiles;
-import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.DamageException;
 import io.raftctl.offline.SnapshotFile;
@@ -33,7 +32,7 @@ final class CurrentBackup {
 
     private final Globals globals;
     private final ClusterProbe probe;
-    private final TransferDeadline deadline;
+    private final Job job;
 
     /** Whether standard output has a part of a snapshot, which no other one can continue. */
     private boolean streaming;
@@ -46,10 +45,10 @@ final class CurrentBackup {
         Contents read(InputStream in) throws IOException;
     }
 
-    CurrentBackup(Globals globals, ClusterProbe probe, TransferDeadline deadline) {
+    CurrentBackup(Globals globals, ClusterProbe probe, Job job) {
         this.globals = globals;
         this.probe = probe;
-        this.deadline = deadline;
+        this.job = job;
     }
 
     /**
@@ -59,8 +58,8 @@ final class CurrentBackup {
      * @param target the file to write, or null for standard output
      */
     Saved save(List<String> nodes, ToLongFunction<String> minIndex, @Nullable Path target) {
-        return NodeAttempts.first(globals, nodes, deadline, node -> {
-            RemoteSnapshots snapshots = new RemoteSnapshots(probe, node, deadline);
+        return NodeAttempts.first(globals, nodes, job, node -> {
+            RemoteSnapshots snapshots = new RemoteSnapshots(probe, node, job);
             return new Saved(node, save(snapshots, minIndex.applyAsLong(node), target));
         });
     }
@@ -78,40 +77,36 @@ final class CurrentBackup {
             throw new Failure(ErrorCode.NOT_FOUND, snapshots.node() + " has applied no entry")
                     .withNext(RemoteSnapshots.ANOTHER_NODE);
         }
-        try (ProgressReporter progress = globals.progress()) {
-            snapshots.awaitApplied(minIndex, progress);
-            for (int attempt = 1; ; attempt++) {
-                SnapshotInfo taken =
-                        snapshots.take(minIndex, target != null && attempt == 1, progress);
-                if (taken.getIndex() < minIndex) {
-                    throw new Failure(
-                                    ErrorCode.FAILED,
-                                    snapshots.name() + " ends at index " + taken.getIndex()
-                                            + ", but must reach index " + minIndex)
-                            .withNext(RemoteSnapshots.ANOTHER_NODE);
+        snapshots.awaitApplied(minIndex);
+        for (int attempt = 1; ; attempt++) {
+            SnapshotInfo taken = snapshots.take(minIndex, target != null && attempt == 1);
+            if (taken.getIndex() < minIndex) {
+                throw new Failure(
+                                ErrorCode.FAILED,
+                                snapshots.name() + " ends at index " + taken.getIndex()
+                                        + ", but must reach index " + minIndex)
+                        .withNext(RemoteSnapshots.ANOTHER_NODE);
+            }
+            if (target == null) {
+                return stream(snapshots, taken);
+            }
+            try {
+                return store(snapshots, taken, target);
+            } catch (Failure e) {
+                if (e.code() != ErrorCode.NOT_FOUND || attempt == ATTEMPTS) {
+                    throw e;
                 }
-                if (target == null) {
-                    return stream(snapshots, taken, progress);
-                }
-                try {
-                    return store(snapshots, taken, target, progress);
-                } catch (Failure e) {
-                    if (e.code() != ErrorCode.NOT_FOUND || attempt == ATTEMPTS) {
-                        throw e;
-                    }
-                    globals.say(e.getMessage() + "; starting again");
-                }
+                globals.say(e.getMessage() + "; starting again");
             }
         }
     }
 
-    private Contents store(
-            RemoteSnapshots snapshots, SnapshotInfo taken, Path target, ProgressReporter progress) {
+    private Contents store(RemoteSnapshots snapshots, SnapshotInfo taken, Path target) {
         AtomicFile.Errors errors =
                 e -> new NodeAttempts.FinalException(OutputFiles.failed(target, e));
         try (AtomicFile file = AtomicFile.create(target, errors);
                 WriteBehind out = new WriteBehind(file.stream())) {
-            Contents contents = download(snapshots, taken, out::write, progress);
+            Contents contents = download(snapshots, taken, out::write);
             out.flush();
             // The download was parsed already, so equal bytes are enough.
             readBack(globals, file, target, contents.fileBytes(), in -> {
@@ -144,7 +139,7 @@ final class CurrentBackup {
     private static Contents readBack(
             Globals globals, AtomicFile file, Path target, long bytes, Check check) {
         try (InputStream in =
-                globals.delayedProgress().reading(target.toString(), bytes, file.readBack())) {
+                globals.progress().reading(target.toString(), bytes, file.readBack())) {
             return check.read(in);
         } catch (DamageException e) {
             throw new NodeAttempts.FinalException(new Failure(
@@ -157,15 +152,14 @@ final class CurrentBackup {
         }
     }
 
-    private Contents stream(
-            RemoteSnapshots snapshots, SnapshotInfo taken, ProgressReporter progress) {
+    private Contents stream(RemoteSnapshots snapshots, SnapshotInfo taken) {
         Output out = globals.output().indivisible();
         SnapshotDownload.Sink write = bytes -> {
             streaming = true;
             out.write(bytes);
         };
         try {
-            Contents contents = download(snapshots, taken, write, progress);
+            Contents contents = download(snapshots, taken, write);
             out.flush();
             return contents;
         } catch (Failure e) {
@@ -183,12 +177,9 @@ final class CurrentBackup {
     }
 
     private static Contents download(
-            RemoteSnapshots snapshots,
-            SnapshotInfo taken,
-            SnapshotDownload.Sink out,
-            ProgressReporter progress) {
+            RemoteSnapshots snapshots, SnapshotInfo taken, SnapshotDownload.Sink out) {
         try {
-            SnapshotDownload in = new SnapshotDownload(snapshots, taken, out, progress);
+            SnapshotDownload in = new SnapshotDownload(snapshots, taken, out);
             Contents contents = SnapshotFile.read(snapshots.name(), in);
             if (!contents.checksum().equals(in.digest())) {
                 throw new DamageException(

@@ -4,19 +4,16 @@ import io.raftctl.backup.RestoreSource;
 import io.raftctl.cli.CodedException;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cli.Job;
 import io.raftctl.cluster.Store;
 import io.raftctl.cluster.WriteBatches;
 import io.raftctl.snapshot.RestorePass.Change;
 import io.raftd.client.ClusterClient;
 import io.raftd.keys.KeyRange;
-import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Txn;
-
 import java.util.BitSet;
-import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -62,8 +59,8 @@ final class ExpiringKeys {
     }
 
     /** Makes the writes after the commit, and spares every key that was written since. */
-    RestorePass restore(ClusterClient client, long commitRevision, ProgressReporter progress) {
-        client.setLaterTimeout(globals.timeout(Globals.STALL_TIMEOUT));
+    RestorePass restore(ClusterClient client, long commitRevision) {
+        client.setLaterTimeout(globals.timeout(Job.STALL_TIMEOUT));
         RestorePass pass = new RestorePass(globals, source);
         RestoreWrites writes = new RestoreWrites(
                 globals,
@@ -75,9 +72,7 @@ final class ExpiringKeys {
         long total = source.expiringKeys() + shadowed.cardinality();
         WriteBatches<Change> batches = writes.batches(batch -> {
             writes.send(Request.newBuilder(), batch, pass);
-            if (writes.changes() < total) {
-                progress.show(writes.changes(), total, "Restoring the expiring keys");
-            }
+            globals.progress().show(writes.changes(), total, "Restoring the expiring keys");
         });
         Consumer<Change> toBatches = change -> {
             if (isDue(change, commitRevision)) {
@@ -93,13 +88,10 @@ final class ExpiringKeys {
             batches.flush();
             return pass;
         } catch (CodedException e) {
-            throw new Failure(
-                            ErrorCode.PARTLY_DONE,
-                            "the restore stopped after the permanent keys and " + writes.changes()
-                                    + " of the expiring ones",
-                            Failure.of(e).endpoints())
-                    .withDetails(List.of(String.valueOf(e.getMessage())))
-                    .withNext("remove the cause, and run this command again");
+            throw Job.partlyDone(
+                    "the restore stopped after the permanent keys and " + writes.changes()
+                            + " of the expiring ones",
+                    Failure.of(e));
         }
     }
 

@@ -3,12 +3,11 @@ package io.raftctl.snapshot;
 import com.google.protobuf.ByteString;
 import io.raftctl.backup.RestoreSource;
 import io.raftctl.backup.RestoreSteps;
-import io.raftctl.backup.SnapshotTimeouts;
 import io.raftctl.backup.StateSpace;
-import io.raftctl.backup.TransferMeter;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
+import io.raftctl.cli.Job;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
@@ -31,6 +30,7 @@ import io.raftd.protocol.wire.Scan;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -44,15 +44,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class OnlineRestore {
     private final Globals globals;
-    private final SnapshotTimeouts timeouts;
+    private final Duration stallTimeout;
     private final RestoreSource source;
     private final RestoreGuard guard;
     private final ExpiringKeys expiring;
 
     OnlineRestore(
-            Globals globals, SnapshotTimeouts timeouts, RestoreSource source, RestoreGuard guard) {
+            Globals globals, Duration stallTimeout, RestoreSource source, RestoreGuard guard) {
         this.globals = globals;
-        this.timeouts = timeouts;
+        this.stallTimeout = stallTimeout;
         this.source = source;
         this.guard = guard;
         expiring = new ExpiringKeys(globals, source);
@@ -67,7 +67,7 @@ final class OnlineRestore {
         try (ClusterProbe probe = new ClusterProbe(globals)) {
             ClusterView view = view(probe);
             ClusterClient client = probe.client();
-            client.setLaterTimeout(globals.timeout(Globals.STALL_TIMEOUT));
+            client.setLaterTimeout(globals.timeout(Job.STALL_TIMEOUT));
             Lineage lineage = lineage(view);
             Scan any = Scan.newBuilder().setLimit(1).build();
             Page now = Failure.check(client.scan(any)).response().getPage();
@@ -190,20 +190,18 @@ final class OnlineRestore {
 
     /** The restore is aborted if a failure or an interrupt occurs before the commit. */
     private RestoreDocument restoreKeys(ClusterClient client, RestoreDocument plan, UUID id) {
-        RestoreSteps steps = new RestoreSteps("restore", id, client, timeouts.begin(globals));
-        try (ProgressReporter progress = globals.progress()) {
-            stage(steps, plan, progress);
-            Restoring.Builder event = Restoring.newBuilder()
-                    .setIndex(source.contents().index())
-                    .setKeys(source.keys());
-            long revision = steps.commit(
-                    Request.newBuilder().setRestoring(event),
-                    Restore.Commit.newBuilder(),
-                    failure -> unknown(failure, Math.max(plan.revisionBefore(), steps.revision())));
-            globals.invocation().changed();
-            steps.stepPast(revision);
-            return plan.done(expiring.restore(client, revision, progress), revision);
-        }
+        RestoreSteps steps =
+                new RestoreSteps("restore", id, client, Job.begin(globals, stallTimeout));
+        stage(steps, plan);
+        Restoring.Builder event =
+                Restoring.newBuilder().setIndex(source.contents().index()).setKeys(source.keys());
+        long revision = steps.commit(
+                Request.newBuilder().setRestoring(event),
+                Restore.Commit.newBuilder(),
+                failure -> unknown(failure, Math.max(plan.revisionBefore(), steps.revision())));
+        globals.invocation().changed();
+        steps.stepPast(revision);
+        return plan.done(expiring.restore(client, revision), revision);
     }
 
     private static Failure unknown(Failure failure, long revision) {
@@ -215,11 +213,10 @@ final class OnlineRestore {
                         Step.note("or run this command again"));
     }
 
-    private void stage(RestoreSteps steps, RestoreDocument plan, ProgressReporter progress) {
+    private void stage(RestoreSteps steps, RestoreDocument plan) {
         try {
             steps.begin(source.totals(), 0);
-            TransferMeter meter = new TransferMeter(progress, "Sending the keys");
-            meter.start(0);
+            ProgressReporter.Transfer meter = globals.progress().transfer("Sending the keys");
             long[] sent = {0};
             source.forEachBatch(batch -> {
                 steps.send(batch);

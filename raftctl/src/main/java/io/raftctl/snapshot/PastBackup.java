@@ -4,12 +4,11 @@ import io.raftctl.backup.ClusterLog;
 import io.raftctl.backup.PastState;
 import io.raftctl.backup.RemoteSnapshots;
 import io.raftctl.backup.RunningLog;
-import io.raftctl.backup.TransferDeadline;
 import io.raftctl.cli.CodedException;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.Job;
 import io.raftctl.cli.OutputFiles;
-import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.DamageException;
 import io.raftctl.offline.DirectoryLog;
@@ -47,7 +46,7 @@ record PastBackup(
         Globals globals, Moment moment, Path name, @Nullable Path target) {
     void fromStopped(Path directory) {
         try (DirectoryLog source =
-                DirectoryLog.open(directory, globals.delayedProgress(), Scope.UNCOMMITTED)) {
+                DirectoryLog.open(directory, globals.progress(), Scope.UNCOMMITTED)) {
             ArchiveListed retained = source.retained();
             DamageException damage = source.damage();
             if (damage != null && !moment.isPast()) {
@@ -71,8 +70,7 @@ record PastBackup(
      * Saves the newest log of a cluster without a leader, if it goes beyond what its node has
      * applied. Those entries may have been acknowledged. Returns false if it has saved nothing.
      */
-    boolean fromStranded(
-            ClusterProbe probe, ClusterView view, List<NodeView> nodes, TransferDeadline deadline) {
+    boolean fromStranded(ClusterProbe probe, ClusterView view, List<NodeView> nodes, Job job) {
         NodeView newest = nodes.stream()
                 .max(Comparator.comparingLong((NodeView node) -> status(node).getLastTerm())
                         .thenComparingLong(node -> status(node).getLastIndex()))
@@ -85,14 +83,14 @@ record PastBackup(
         }
         Replay replay;
         try {
-            RunningLog log = new RunningLog(new RemoteSnapshots(probe, newest.name(), deadline))
+            RunningLog log = new RunningLog(new RemoteSnapshots(probe, newest.name(), job))
                     .withUncommitted();
             replay = PastState.replay(globals, log, view.clusterId(), last);
         } catch (CodedException e) {
             // This may be the last chance to save anything, so the node's snapshot must do.
             Failure.checkInterrupted();
             globals.warn("Cannot replay the log of " + newest.name() + ": " + e.getMessage());
-            deadline.recordProgress();
+            job.advanced();
             return false;
         }
         save(() -> replay);
@@ -108,35 +106,31 @@ record PastBackup(
      *
      * @param commit an index that is known to be committed
      */
-    void fromRunning(
-            ClusterProbe probe, List<String> nodes, long commit, TransferDeadline deadline) {
-        ClusterLog log = reaching(commit, probe, nodes, deadline);
+    void fromRunning(ClusterProbe probe, List<String> nodes, long commit, Job job) {
+        ClusterLog log = reaching(commit, probe, nodes, job);
         ClusterLog.Retained furthest = PastState.furthest(log);
         long index =
                 moment.index(furthest.node(), furthest.listed(), log.lastIndex(), () -> times(log));
-        deadline.recordProgress();
-        save(() -> PastState.at(globals, probe, log, index, deadline));
+        job.advanced();
+        save(() -> PastState.at(globals, probe, log, index, job));
     }
 
     private LogTimes times(NodeLog log) {
-        try (ProgressReporter progress = globals.progress()) {
-            return new LogTimes(log, 1, progress::show);
-        }
+        return new LogTimes(log, 1, globals.progress()::show);
     }
 
     /** Waits until one of the nodes has the entry at index {@code commit}. */
-    private ClusterLog reaching(
-            long commit, ClusterProbe probe, List<String> nodes, TransferDeadline deadline) {
+    private ClusterLog reaching(long commit, ClusterProbe probe, List<String> nodes, Job job) {
         for (long known = 0; ; ) {
             ClusterLog log = new ClusterLog(globals, probe, nodes);
             if (log.lastIndex() >= commit) {
                 return log;
             }
             if (log.lastIndex() > known) {
-                deadline.recordProgress();
+                job.advanced();
             }
             known = log.lastIndex();
-            deadline.awaitRetry(new Failure(
+            job.awaitRetry(new Failure(
                     ErrorCode.WAIT_TIMED_OUT,
                     nodes.getFirst() + " has not stored entry " + commit));
         }
@@ -175,8 +169,7 @@ record PastBackup(
     }
 
     private Replay.Written writeTo(Replay replay, Consumer<byte[]> out) {
-        LongConsumer meter =
-                globals.delayedProgress().begin("Writing the backup", ByteMeters.UNKNOWN);
+        LongConsumer meter = globals.progress().begin("Writing the backup", ByteMeters.UNKNOWN);
         return replay.writeTo(out.andThen(part -> meter.accept(part.length)));
     }
 

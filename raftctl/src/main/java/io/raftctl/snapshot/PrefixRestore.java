@@ -3,18 +3,14 @@ package io.raftctl.snapshot;
 import io.raftctl.backup.RestoreSource;
 import io.raftctl.backup.StateSpace;
 import io.raftctl.cli.ChangePlan;
-import io.raftctl.cli.CodedException;
-import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftctl.cli.Interrupts;
-import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cli.Job;
 import io.raftctl.cluster.Store;
 import io.raftctl.cluster.WriteBatches;
 import io.raftctl.output.Json;
 import io.raftctl.snapshot.RestorePass.Change;
 import io.raftd.client.ClusterClient;
 import io.raftd.keys.KeyRange;
-import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Restoring;
@@ -137,36 +133,28 @@ final class PrefixRestore {
     }
 
     private RestorePass restore(long total) {
+        return Job.inSteps(
+                () -> write(total),
+                () -> writes.writes() == 0
+                        ? null
+                        : "the restore stopped after " + writes.changes() + " of "
+                                + Phrases.count(total, "change"));
+    }
+
+    private RestorePass write(long total) {
         RestorePass pass = new RestorePass(globals, source);
-        Interrupts interrupts = Interrupts.ofThisThread();
-        try (interrupts;
-                ProgressReporter progress = globals.progress()) {
-            WriteBatches<Change> batches = writes.batches(batch -> {
-                writes.send(request(), batch, pass);
-                long done = writes.changes();
-                if (done < total) {
-                    progress.show(done, total, "Restoring key " + done + " of " + total);
-                }
-            });
-            compare(pass, batches);
-            if (plannedWrites <= 1) {
-                batches.flushAtomicallyIfAlone();
-            } else {
-                batches.flush();
-            }
-            return pass;
-        } catch (CodedException e) {
-            if (writes.writes() == 0) {
-                throw e;
-            }
-            throw new Failure(
-                            ErrorCode.PARTLY_DONE,
-                            "the restore stopped after " + writes.changes() + " of "
-                                    + Phrases.count(total, "change"),
-                            Failure.of(e).endpoints())
-                    .withDetails(List.of(String.valueOf(e.getMessage())))
-                    .withNext("remove the cause, and run this command again");
+        WriteBatches<Change> batches = writes.batches(batch -> {
+            writes.send(request(), batch, pass);
+            long done = writes.changes();
+            globals.progress().show(done, total, "Restoring key " + done + " of " + total);
+        });
+        compare(pass, batches);
+        if (plannedWrites <= 1) {
+            batches.flushAtomicallyIfAlone();
+        } else {
+            batches.flush();
         }
+        return pass;
     }
 
     /** The first write has the leader record the restore as an event. */

@@ -68,7 +68,7 @@ final class RestorePass {
     /** Compares the backup with a range of the cluster's keys. */
     RestorePass run(Store store, KeyRange range, Txn.Range.Detail detail, Consumer<Change> to) {
         LongConsumer meter =
-                globals.delayedProgress().begin("Reading the cluster's keys", ByteMeters.UNKNOWN);
+                globals.progress().begin("Reading the cluster's keys", ByteMeters.UNKNOWN);
         KeyCursor<KeyValue> present = KeyCursor.over(range, span -> {
             TxnResult.OpResult page = store.read(
                             Txn.Range.newBuilder().setKeys(span).setDetail(detail))

@@ -1,10 +1,8 @@
 package io.raftctl.snapshot;
 
 import io.raftctl.backup.RemoteSnapshots;
-import io.raftctl.backup.TransferMeter;
 import io.raftctl.cli.ProgressReporter;
 import io.raftd.protocol.wire.SnapshotInfo;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
@@ -22,8 +20,8 @@ final class SnapshotDownload extends InputStream {
 
     private final RemoteSnapshots snapshots;
     private final Sink to;
-    private final ProgressReporter progress;
-    private final TransferMeter meter;
+
+    private final ProgressReporter.Transfer meter;
     private SnapshotInfo snapshot;
     private byte[] part = {};
     private int at;
@@ -31,14 +29,12 @@ final class SnapshotDownload extends InputStream {
     /** The number of bytes received so far. */
     private long done;
 
-    SnapshotDownload(
-            RemoteSnapshots snapshots, SnapshotInfo snapshot, Sink to, ProgressReporter progress) {
+    SnapshotDownload(RemoteSnapshots snapshots, SnapshotInfo snapshot, Sink to) {
         this.snapshots = snapshots;
         this.snapshot = snapshot;
         this.to = to;
-        this.progress = progress;
-        this.meter = new TransferMeter(progress, "Reading " + snapshots.name());
-        meter.start(0);
+
+        this.meter = snapshots.job().progress().transfer("Reading " + snapshots.name());
     }
 
     /** Returns the digest that the node has given. Call this at the end of the stream. */
@@ -69,7 +65,7 @@ final class SnapshotDownload extends InputStream {
     private boolean hasMore() throws IOException {
         if (at == part.length
                 && (done < snapshot.getBytes() || !RemoteSnapshots.isFinished(snapshot))) {
-            RemoteSnapshots.Part next = snapshots.read(snapshot, done, progress);
+            RemoteSnapshots.Part next = snapshots.read(snapshot, done);
             snapshot = next.snapshot();
             part = next.bytes();
             at = 0;

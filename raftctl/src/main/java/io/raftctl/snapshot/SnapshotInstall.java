@@ -1,11 +1,10 @@
 package io.raftctl.snapshot;
 
 import io.raftctl.backup.RemoteSnapshots;
-import io.raftctl.backup.TransferDeadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
-import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cli.Job;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.Store;
@@ -23,7 +22,6 @@ import io.raftd.protocol.wire.SnapshotSent;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.TransferReport;
 import io.raftd.text.Step;
-
 import java.time.Duration;
 import java.util.Set;
 import java.util.UUID;
@@ -46,7 +44,7 @@ final class SnapshotInstall {
     private final Globals globals;
     private final ClusterProbe probe;
     private final NodeView member;
-    private final TransferDeadline deadline;
+    private final Job job;
     private final TransferWatch transfer = new TransferWatch();
     private long reached = -1;
 
@@ -63,33 +61,30 @@ final class SnapshotInstall {
 
     record Result(Outcome outcome, SnapshotInfo snapshot) {}
 
-    SnapshotInstall(
-            Globals globals, ClusterProbe probe, NodeView member, TransferDeadline deadline) {
+    SnapshotInstall(Globals globals, ClusterProbe probe, NodeView member, Job job) {
         this.globals = globals;
         this.probe = probe;
         this.member = member;
-        this.deadline = deadline;
+        this.job = job;
     }
 
     /** Waits until the member has all entries of the leader's newest snapshot. */
     Result catchUp() {
-        try (ProgressReporter progress = globals.progress()) {
-            SnapshotSent sent = sendNewest(progress);
-            if (sent.getUnchanged()) {
-                return new Result(Outcome.UNCHANGED, sent.getSnapshot());
-            }
-            globals.invocation().changed();
-            long first = sent.getSnapshot().getIndex();
-            while (!sent.getUnchanged() && !watch(progress, sent.getSnapshot().getIndex())) {
-                // A new leader sends its own newest snapshot.
-                sent = sendNewest(progress);
-            }
-            return new Result(outcome(awaitResult(progress), first), sent.getSnapshot());
+        SnapshotSent sent = sendNewest();
+        if (sent.getUnchanged()) {
+            return new Result(Outcome.UNCHANGED, sent.getSnapshot());
         }
+        globals.invocation().changed();
+        long first = sent.getSnapshot().getIndex();
+        while (!sent.getUnchanged() && !watch(sent.getSnapshot().getIndex())) {
+            // A new leader sends its own newest snapshot.
+            sent = sendNewest();
+        }
+        return new Result(outcome(awaitResult(), first), sent.getSnapshot());
     }
 
     /** Has the leader send its newest snapshot. A leader without any takes one first. */
-    private SnapshotSent sendNewest(ProgressReporter progress) {
+    private SnapshotSent sendNewest() {
         SnapshotSent sent;
         try {
             sent = send(request());
@@ -101,7 +96,7 @@ final class SnapshotInstall {
             if (status == null || status.getSnapshotIndex() > 0) {
                 throw refusal;
             }
-            takeFirst(status, progress);
+            takeFirst(status);
             sent = send(request());
         }
         ifInterrupted(
@@ -110,16 +105,15 @@ final class SnapshotInstall {
         return sent;
     }
 
-    private void takeFirst(Status leader, ProgressReporter progress) {
+    private void takeFirst(Status leader) {
         ifInterrupted(
                 leader.getNode() + " goes on taking its snapshot, but no transfer has begun",
                 GeneralSteps.RUN_AGAIN);
         if (!globals.format().isJson()) {
-            progress.close();
+
             globals.say("The leader " + leader.getNode() + " has no snapshot yet, so it takes one");
         }
-        new RemoteSnapshots(probe, leader.getNode(), deadline)
-                .take(leader.getAppliedIndex(), progress);
+        new RemoteSnapshots(probe, leader.getNode(), job).take(leader.getAppliedIndex());
     }
 
     private void ifInterrupted(String sequel, Step next) {
@@ -135,34 +129,32 @@ final class SnapshotInstall {
                         + " needs it to catch up",
                 Step.note("to be sure of a new state:")
                         .command("snapshot", "install", member.name(), "--force"));
-        try (ProgressReporter progress = globals.progress()) {
-            SnapshotSent sent = demand(leader, 0, progress);
-            globals.invocation().changed();
-            progress.show(0, 1, "the leader takes a snapshot");
-            while (!sent.hasSnapshot()) {
-                watch(progress, sent.getBarrier());
-                sent = demand(leader, sent.getBarrier(), progress);
-            }
-            awaitResult(progress);
-            return new Result(Outcome.INSTALLED, sent.getSnapshot());
+        SnapshotSent sent = demand(leader, 0);
+        globals.invocation().changed();
+        globals.progress().show(0, 1, "the leader takes a snapshot");
+        while (!sent.hasSnapshot()) {
+            watch(sent.getBarrier());
+            sent = demand(leader, sent.getBarrier());
         }
+        awaitResult();
+        return new Result(Outcome.INSTALLED, sent.getSnapshot());
     }
 
     /** Follows no redirect, because the next leader's state may be the wrong one. */
-    private SnapshotSent demand(CheckedLeader leader, long barrier, ProgressReporter progress) {
+    private SnapshotSent demand(CheckedLeader leader, long barrier) {
         Request request = Request.newBuilder()
                 .setSnapshotSend(request().setForce(true).setBarrier(barrier))
                 .build();
         while (true) {
             var answer = probe.client()
-                    .ask(leader.name(), request, deadline.left(Globals.REQUEST_TIMEOUT));
+                    .ask(leader.name(), request, job.requestTimeout(Globals.REQUEST_TIMEOUT));
             if (answer.ok() || !LEADER_IN_DOUBT.contains(answer.code())) {
                 return Failure.check(answer).response().getSnapshotSent();
             }
-            deadline.awaitRetry(Failure.of(answer));
-            progress.close();
+            job.awaitRetry(Failure.of(answer));
+
             if (leader.find()) {
-                deadline.recordProgress();
+                job.advanced();
             }
         }
     }
@@ -182,9 +174,9 @@ final class SnapshotInstall {
     }
 
     /** Pauses, shows the progress, and returns whether the member has the entry at an index. */
-    private boolean watch(ProgressReporter progress, long index) {
+    private boolean watch(long index) {
         globals.pause(INTERVAL);
-        ClusterView view = poll(progress);
+        ClusterView view = poll();
         NodeView now = view.member(member.name());
         long match = now == null || now.progress() == null ? 0 : now.progress().matchIndex();
         Status status = now == null ? null : now.status();
@@ -194,9 +186,9 @@ final class SnapshotInstall {
         }
         if (Math.min(match, index) > reached) {
             reached = Math.min(match, index);
-            deadline.recordProgress();
+            job.advanced();
         }
-        deadline.check(new Failure(
+        job.check(new Failure(
                         ErrorCode.WAIT_TIMED_OUT,
                         member.name()
                                 + (match < index
@@ -207,31 +199,31 @@ final class SnapshotInstall {
     }
 
     /** Waits until the member has loaded the new state, and so serves its clients again. */
-    private TransferReport awaitResult(ProgressReporter progress) {
+    private TransferReport awaitResult() {
         ifInterrupted(
                 "the transfer is over, and " + member.name() + " finishes by itself",
                 Step.run("status"));
-        deadline.recordProgress();
+        job.advanced();
         while (true) {
-            NodeView now = poll(progress).member(member.name());
+            NodeView now = poll().member(member.name());
             if (!TransferWatch.isUnderWay(now)) {
                 return TransferWatch.report(now);
             }
-            deadline.awaitRetry(new Failure(
+            job.awaitRetry(new Failure(
                     ErrorCode.WAIT_TIMED_OUT, member.name() + " has not loaded the snapshot"));
         }
     }
 
     /** Asks the nodes, and shows and records the transfer's progress. */
-    private ClusterView poll(ProgressReporter progress) {
+    private ClusterView poll() {
         ClusterView view = probe.view(Inquiry.STATUS.quick().within(POLL_TIMEOUT));
         NodeView now = view.member(member.name());
         TransferWatch.Activity activity = TransferWatch.activity(view, now);
         if (activity != null) {
-            activity.show(progress);
+            activity.show(job.progress());
         }
         if (transfer.hasAdvanced(view, now)) {
-            deadline.recordProgress();
+            job.advanced();
         }
         return view;
     }

@@ -1,9 +1,9 @@
 package io.raftctl.snapshot;
 
-import io.raftctl.backup.SnapshotTimeouts;
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Flag;
+import io.raftctl.cli.Job;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
@@ -20,6 +20,7 @@ import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.io.File;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,7 +34,7 @@ final class SnapshotInstallCommand extends Verb {
     private final Flag force =
             syntax.flag("--force", "install a snapshot even if the node needs none");
     private final Flag dryRun = SharedOptions.dryRun(syntax);
-    private final SnapshotTimeouts timeouts = new SnapshotTimeouts(syntax);
+    private final Value<Duration> stallTimeout = SharedOptions.transferStall(syntax);
 
     SnapshotInstallCommand() {
         super(Effect.CHANGES_CLUSTER, """
@@ -72,8 +73,8 @@ final class SnapshotInstallCommand extends Verb {
             if (force.isSet()) {
                 leader.find();
             }
-            SnapshotInstall install =
-                    new SnapshotInstall(globals(), probe, member, timeouts.begin(globals()));
+            SnapshotInstall install = new SnapshotInstall(
+                    globals(), probe, member, Job.begin(globals(), stallTimeout.get()));
             Result result = force.isSet() ? install.force(leader) : install.catchUp();
             print(document(member.name(), result));
             if (result.outcome() == Outcome.UNCHANGED && !globals().format().isJson()) {

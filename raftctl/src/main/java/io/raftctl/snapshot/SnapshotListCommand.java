@@ -3,10 +3,10 @@ package io.raftctl.snapshot;
 import io.raftctl.backup.RemoteSnapshots;
 import io.raftctl.backup.RunningLog;
 import io.raftctl.backup.SavedBackup;
-import io.raftctl.backup.TransferDeadline;
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.Job;
 import io.raftctl.cli.NodeArgument;
 import io.raftctl.cli.Option;
 import io.raftctl.cli.SharedOptions;
@@ -111,7 +111,7 @@ final class SnapshotListCommand extends Verb {
 
     /** Verifies and lists the backups in a directory, and fails if one is damaged. */
     static void listBackups(Globals globals, Path from) {
-        List<SavedBackup> backups = SavedBackup.in(from, globals.delayedProgress());
+        List<SavedBackup> backups = SavedBackup.in(from, globals.progress());
         Listing<SavedBackup> listing = globals.output().listing(SavedBackup.SHAPE);
         listing.add(backups);
         listing.end();
@@ -152,7 +152,7 @@ final class SnapshotListCommand extends Verb {
             for (NodeView each : nodes) {
                 if (each.isReachable()) {
                     RemoteSnapshots snapshots = new RemoteSnapshots(
-                            probe, each.name(), new TransferDeadline(globals(), timeout, timeout));
+                            probe, each.name(), Job.withoutEnd(globals(), timeout));
                     SnapshotInfo earliest = earliest(new RunningLog(snapshots).retained());
                     List<Row> rows = snapshots.list().stream()
                             .map(info -> new Row(
@@ -169,14 +169,13 @@ final class SnapshotListCommand extends Verb {
     }
 
     private @Nullable SnapshotInfo earliestStopped(Path from) {
-        try (DirectoryLog log =
-                DirectoryLog.open(from, globals().delayedProgress(), Scope.ARCHIVE)) {
+        try (DirectoryLog log = DirectoryLog.open(from, globals().progress(), Scope.ARCHIVE)) {
             return earliest(log.retained());
         }
     }
 
     private void listStopped(Path from) {
-        StoppedNode.Contents contents = StoppedNode.check(from, globals().delayedProgress());
+        StoppedNode.Contents contents = StoppedNode.check(from, globals().progress());
         SnapshotInfo earliest =
                 contents.damage() == null && !contents.segments().isEmpty()
                         ? earliestStopped(from)

@@ -1,7 +1,7 @@
 package io.raftctl.snapshot;
 
-import io.raftctl.backup.TransferDeadline;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Job;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.view.ClusterView;
@@ -27,7 +27,7 @@ final class SnapshotNodeSelector {
      * performs a linearizable read, and polls again. It repeats these steps until both polls show
      * the same leader and term.
      */
-    static ClusterView confirmed(ClusterProbe probe, TransferDeadline deadline) {
+    static ClusterView confirmed(ClusterProbe probe, Job job) {
         while (true) {
             ClusterView before = probe.view(Inquiry.STATUS);
             Failure.check(probe.client().barrier());
@@ -35,10 +35,10 @@ final class SnapshotNodeSelector {
             if (after.leaderNode() != null
                     && Objects.equals(after.leader(), before.leader())
                     && Objects.equals(after.term(), before.term())) {
-                deadline.recordProgress();
+                job.advanced();
                 return after;
             }
-            deadline.awaitRetry(new Failure(ErrorCode.NO_LEADER, "the leader keeps changing"));
+            job.awaitRetry(new Failure(ErrorCode.NO_LEADER, "the leader keeps changing"));
         }
     }
 

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.raftctl.backup.RestoreSource;
 import io.raftctl.backup.SnapshotArgument;
-import io.raftctl.backup.SnapshotTimeouts;
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Flag;
 import io.raftctl.cli.Option;
 import io.raftctl.cli.SharedOptions;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.config.NodeFile;
 import io.raftctl.offline.RewindableFile;
@@ -18,6 +18,7 @@ import io.raftd.client.ClusterClient;
 import io.raftd.keys.KeyRange;
 import io.raftd.text.Step;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /**
  * {@code raftctl snapshot restore}: restores a snapshot file into a running cluster, or into the
@@ -47,7 +48,7 @@ final class SnapshotRestoreCommand extends Verb {
             """);
     private final Flag insecure = SharedOptions.insecure(syntax);
     private final Flag dryRun = SharedOptions.dryRun(syntax);
-    private final SnapshotTimeouts timeouts = new SnapshotTimeouts(syntax);
+    private final Value<Duration> stallTimeout = SharedOptions.transferStall(syntax);
 
     SnapshotRestoreCommand() {
         super(Effect.CHANGES_KEYS, """
@@ -154,7 +155,7 @@ final class SnapshotRestoreCommand extends Verb {
             RestoreGuard guard = new RestoreGuard(
                     opened.input().name(), source.contents(), force.isSet(), insecure.isSet());
             if (prefix.get() == null) {
-                new OnlineRestore(globals(), timeouts, source, guard)
+                new OnlineRestore(globals(), stallTimeout.get(), source, guard)
                         .run(bump.get(), dryRun.isSet());
                 if (dryRun.isSet()) {
                     globals()

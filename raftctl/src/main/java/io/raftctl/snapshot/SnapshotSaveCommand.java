@@ -1,15 +1,15 @@
 package io.raftctl.snapshot;
 
 import io.raftctl.backup.ClusterLog;
-import io.raftctl.backup.SnapshotTimeouts;
-import io.raftctl.backup.TransferDeadline;
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Flag;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.Job;
 import io.raftctl.cli.Option;
 import io.raftctl.cli.OutputFiles;
 import io.raftctl.cli.SharedOptions;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.config.NodeFile;
 import io.raftctl.cluster.ClusterProbe;
@@ -27,6 +27,7 @@ import io.raftd.protocol.wire.Status;
 import io.raftd.text.Step;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +71,7 @@ final class SnapshotSaveCommand extends Verb {
     private final Flag dryRun = SharedOptions.dryRun(syntax, """
             with DIR/: show which old backups would be deleted, and save nothing
             """);
-    private final SnapshotTimeouts timeouts = new SnapshotTimeouts(syntax);
+    private final Value<Duration> stallTimeout = SharedOptions.transferStall(syntax);
     private boolean toDirectory;
 
     SnapshotSaveCommand() {
@@ -174,9 +175,9 @@ final class SnapshotSaveCommand extends Verb {
             past.fromStopped(dataDirectory.get());
             return;
         }
-        TransferDeadline deadline = timeouts.begin(globals());
+        Job job = Job.begin(globals(), stallTimeout.get());
         try (ClusterProbe probe = new ClusterProbe(globals())) {
-            ClusterView view = view(probe, deadline);
+            ClusterView view = view(probe, job);
             List<NodeView> sources = stale.isSet()
                     ? SnapshotNodeSelector.furthestFirst(view, node.get())
                     : SnapshotNodeSelector.followersFirst(view, node.get());
@@ -186,17 +187,17 @@ final class SnapshotSaveCommand extends Verb {
                     : SnapshotNodeSelector.commit(view);
             if (moment.isPast()) {
                 moment.setNow(globals(), ClusterLog.nowMs(view));
-                past.fromRunning(probe, names, minIndex.applyAsLong(names.getFirst()), deadline);
+                past.fromRunning(probe, names, minIndex.applyAsLong(names.getFirst()), job);
                 return;
             }
             if (dryRun.isSet()) {
                 printPlan(new BackupDirectory(file, Objects.requireNonNull(view.clusterId())));
                 return;
             }
-            if (stale.isSet() && past.fromStranded(probe, view, sources, deadline)) {
+            if (stale.isSet() && past.fromStranded(probe, view, sources, job)) {
                 return;
             }
-            CurrentBackup backup = new CurrentBackup(globals(), probe, deadline);
+            CurrentBackup backup = new CurrentBackup(globals(), probe, job);
             if (toDirectory) {
                 backUp(file, to -> backup.save(names, minIndex, to).contents(), view, probe);
                 return;
@@ -223,9 +224,7 @@ final class SnapshotSaveCommand extends Verb {
         Path file = directory.fileAt(Instant.now());
         List<String> surplus = keep.get() == null
                 ? List.of()
-                : directory
-                        .surplus(file, keep.get(), globals().delayedProgress(), globals()::say)
-                        .stream()
+                : directory.surplus(file, keep.get(), globals().progress(), globals()::say).stream()
                         .map(Path::toString)
                         .toList();
         List<String> lines = new ArrayList<>(List.of("Would save " + file));
@@ -237,12 +236,12 @@ final class SnapshotSaveCommand extends Verb {
                         .strings("deleted", surplus)));
     }
 
-    private ClusterView view(ClusterProbe probe, TransferDeadline deadline) {
+    private ClusterView view(ClusterProbe probe, Job job) {
         if (stale.isSet()) {
             return probe.view(Inquiry.STATUS);
         }
         try {
-            return SnapshotNodeSelector.confirmed(probe, deadline);
+            return SnapshotNodeSelector.confirmed(probe, job);
         } catch (Failure e) {
             boolean noQuorum = e.code() == ErrorCode.NO_LEADER || e.code() == ErrorCode.NO_QUORUM;
             if (!noQuorum) {
@@ -281,7 +280,7 @@ final class SnapshotSaveCommand extends Verb {
         }
         List<Path> deleted = keep.get() == null
                 ? List.of()
-                : directory.prune(file, keep.get(), globals().delayedProgress(), globals()::say);
+                : directory.prune(file, keep.get(), globals().progress(), globals()::say);
         deleted.forEach(old -> globals().say("Deleted " + old));
         print("Saved " + file + ": " + document.summary(), json -> {
             document.json(json);

@@ -1,14 +1,14 @@
 package io.raftctl.snapshot;
 
 import io.raftctl.backup.RemoteSnapshots;
-import io.raftctl.backup.SnapshotTimeouts;
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Flag;
 import io.raftctl.cli.GeneralSteps;
+import io.raftctl.cli.Job;
 import io.raftctl.cli.NodeArgument;
-import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cli.SharedOptions;
+import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
@@ -21,6 +21,7 @@ import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.text.NameColumn;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -30,7 +31,7 @@ final class SnapshotTakeCommand extends Verb {
     private final NodeArgument node = new NodeArgument(syntax, "the leader");
     private final Flag all = syntax.flag("--all", "take a snapshot on each member in turn");
     private final Flag dryRun = SharedOptions.dryRun(syntax);
-    private final SnapshotTimeouts timeouts = new SnapshotTimeouts(syntax);
+    private final Value<Duration> stallTimeout = SharedOptions.transferStall(syntax);
     private boolean anyNew;
 
     SnapshotTakeCommand() {
@@ -101,11 +102,9 @@ final class SnapshotTakeCommand extends Verb {
                     .withNext(Step.run("doctor"));
         }
         RemoteSnapshots snapshots =
-                new RemoteSnapshots(probe, from.name(), timeouts.begin(globals()));
+                new RemoteSnapshots(probe, from.name(), Job.begin(globals(), stallTimeout.get()));
         SnapshotInfo info;
-        try (ProgressReporter progress = globals().progress()) {
-            info = snapshots.take(SnapshotNodeSelector.applied(from), progress);
-        }
+        info = snapshots.take(SnapshotNodeSelector.applied(from));
         globals().invocation().changed();
         boolean isNew = PlannedSnapshot.of(from).wouldTake();
         anyNew |= isNew;

@@ -1,9 +1,9 @@
 package io.raftctl.status;
 
-import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Flag;
+import io.raftctl.cli.Job;
 import io.raftctl.cli.Option;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Value;
@@ -79,11 +79,11 @@ public final class WaitCommand extends Verb {
         Inquiry inquiry = conditions.stream().anyMatch(c -> c.name().equals(WaitCondition.HEALTHY))
                 ? Inquiry.HEALTH.evenIfUnanswered()
                 : Inquiry.STATUS.quick();
-        Deadline deadline = globals().deadline(timeout);
+        Job job = Job.begin(globals(), timeout);
         CatchUpWatch members = new CatchUpWatch(globals());
         try (ClusterProbe probe = ClusterProbe.following(globals(), timeout)) {
             while (true) {
-                Duration pollTimeout = deadline.left(MIN_POLL_TIMEOUT, MAX_POLL_TIMEOUT);
+                Duration pollTimeout = job.left(MIN_POLL_TIMEOUT, MAX_POLL_TIMEOUT);
                 ClusterView view = probe.view(inquiry.within(pollTimeout));
                 List<WaitCondition> missing = conditions.stream()
                         .filter(condition -> !condition.holds(view))
@@ -91,10 +91,10 @@ public final class WaitCommand extends Verb {
                 if (missing.isEmpty()) {
                     return;
                 }
-                if (members.hasAdvanced(view) && !globals().hasTimeout()) {
-                    deadline = globals().deadline(timeout);
+                if (members.hasAdvanced(view)) {
+                    job.advanced();
                 }
-                if (deadline.isOver()) {
+                if (job.isOver() || job.isStalled()) {
                     throw timedOut(missing, view, timeout);
                 }
                 globals().pause(INTERVAL);

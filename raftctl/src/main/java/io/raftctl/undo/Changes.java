@@ -5,7 +5,6 @@ import io.raftctl.backup.ClusterLog;
 import io.raftctl.backup.PastState;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.Replay;
 import io.raftctl.offline.ReplayedChanges;
@@ -50,7 +49,7 @@ final class Changes {
         this.keys = keys;
         this.entries = entries;
         this.to = to;
-        meter = globals.delayedProgress().begin("Reading the changes", ByteMeters.UNKNOWN);
+        meter = globals.progress().begin("Reading the changes", ByteMeters.UNKNOWN);
     }
 
     /** Chooses between the history and a replay, and passes on the changes up to now. */
@@ -98,16 +97,15 @@ final class Changes {
     }
 
     private void advance(ReplayedChanges changes, ClusterLog log) {
-        try (ProgressReporter progress = globals.progress()) {
-            while (changes.index() < log.lastIndex()) {
-                Failure.checkInterrupted();
-                changes.applyPage(log);
-                if (changes.index() < log.lastIndex()) {
-                    progress.show(
-                            changes.index() - entries.from(),
-                            log.lastIndex() - entries.from(),
-                            "Replaying entry " + (changes.index() + 1));
-                }
+        while (changes.index() < log.lastIndex()) {
+            Failure.checkInterrupted();
+            changes.applyPage(log);
+            if (changes.index() < log.lastIndex()) {
+                globals.progress()
+                        .show(
+                                changes.index() - entries.from(),
+                                log.lastIndex() - entries.from(),
+                                "Replaying entry " + (changes.index() + 1));
             }
         }
     }

@@ -7,7 +7,6 @@ import io.raftctl.backup.ClusterLog;
 import io.raftctl.backup.NewLeases;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Store;
 import io.raftctl.cluster.WideTxn;
@@ -66,9 +65,7 @@ final class Undo {
         this.probe = probe;
         store = Store.of(probe.client()).interruptible();
         log = ClusterLog.current(globals, probe);
-        try (ProgressReporter progress = globals.progress()) {
-            mistake = Mistake.read(log, range, by, progress);
-        }
+        mistake = Mistake.read(log, range, by, globals.progress());
         plan = new UndoPlan(mistake::includes, this::isExpiry, this::operations);
         changes = new Changes(globals, probe, keys, range, this::observe);
         ended = new EndedLeases(globals, probe);

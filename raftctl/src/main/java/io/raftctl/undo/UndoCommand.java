@@ -6,12 +6,11 @@ import io.raftctl.backup.Revisions;
 import io.raftctl.backup.SizeChange;
 import io.raftctl.backup.StateSpace;
 import io.raftctl.cli.ChangePlan;
-import io.raftctl.cli.CodedException;
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Flag;
 import io.raftctl.cli.Globals;
-import io.raftctl.cli.Interrupts;
+import io.raftctl.cli.Job;
 import io.raftctl.cli.Option;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cli.SharedOptions;
@@ -177,26 +176,17 @@ public final class UndoCommand extends Verb {
     }
 
     private void run(Undo undo, long keys) {
-        Interrupts interrupts = Interrupts.ofThisThread();
-        try (interrupts;
-                ProgressReporter progress = globals().progress()) {
-            undo.run(done -> {
-                if (done < keys) {
-                    progress.show(done, keys, "Writing key " + done + " of " + keys);
-                }
-            });
-        } catch (CodedException e) {
-            if (undo.writes() == 0) {
-                throw e;
-            }
-            throw new Failure(
-                            ErrorCode.PARTLY_DONE,
-                            "the undo stopped after about " + undo.reversed() + " of "
-                                    + Phrases.count(keys, "key"),
-                            Failure.of(e).endpoints())
-                    .withDetails(List.of(String.valueOf(e.getMessage())))
-                    .withNext("remove the cause, and run this command again");
-        }
+        ProgressReporter progress = globals().progress();
+        Job.inSteps(
+                () -> {
+                    undo.run(done ->
+                            progress.show(done, keys, "Writing key " + done + " of " + keys));
+                    return undo;
+                },
+                () -> undo.writes() == 0
+                        ? null
+                        : "the undo stopped after about " + undo.reversed() + " of "
+                                + Phrases.count(keys, "key"));
     }
 
     private void printResult(UndoReport report, Undo undo) {

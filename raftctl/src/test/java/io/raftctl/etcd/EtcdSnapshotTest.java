@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.KeyCursor;
 import io.raftctl.offline.DamageException;
+import io.raftd.files.ByteMeters;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.wire.AccountList;
 import io.raftd.protocol.wire.KeyValue;
@@ -57,8 +58,7 @@ class EtcdSnapshotTest {
     private EtcdSnapshot read(byte[] file) throws IOException {
         channel.write(ByteBuffer.wrap(file), 0);
         channel.truncate(file.length);
-        return EtcdSnapshot.read(
-                "db", channel, KeyRange.prefix(new byte[0]), (activity, done, total) -> {});
+        return EtcdSnapshot.read("db", channel, KeyRange.prefix(new byte[0]), ByteMeters.NONE);
     }
 
     private static List<KeyValue> keys(EtcdSnapshot snapshot) {

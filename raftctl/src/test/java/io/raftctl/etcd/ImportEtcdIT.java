@@ -237,7 +237,7 @@ class ImportEtcdIT {
     private void assertConcurrentWriteIsKept(String from) {
         Ended ended = confirmAfter(() -> daemons.look("kv", "put", "lock/aa", "mine"), from);
 
-        assertFailed(ended, 11, "stopped after 1 key: another client wrote 'lock/aa'");
+        assertFailed(ended, 11, "stopped after 1 key\n  another client wrote 'lock/aa'");
         assertThat(daemons.inside("kv", "get", "lock/aa").out()).isEqualTo("mine\n");
         assertThat(run(from + " --yes").out()).startsWith("Imported 1 key ");
     }

@@ -8,7 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 
-class DelayedProgressTest {
+class ProgressReporterTest {
     private static final int MIB = 1 << 20;
     private static final String ERASED = "\r\033[K";
 
@@ -17,7 +17,7 @@ class DelayedProgressTest {
             new Cli().on(new HastyMachine()).with("RAFTCTL_STDERR_TTY", "1").globals(err);
 
     private LongConsumer longPass(long total) {
-        LongConsumer meter = globals.delayedProgress().begin("Reading", total);
+        LongConsumer meter = globals.progress().begin("Reading", total);
         meter.accept(MIB);
         meter.accept(MIB);
         assertThat(err.size()).isZero();
