@@ -41,7 +41,8 @@ final class ConfigurationCheck {
     /**
      * Describes how the member's configuration differs from the leader's, or returns null. A
      * configuration that appeared after the first poll is ignored, because it may not have reached
-     * every member yet. A damaged node has read none.
+     * every member yet. A damaged node has read none, and one that is being sent a snapshot gets
+     * its configuration with that.
      */
     private static @Nullable String difference(Comparison polls, Answer member) {
         Long first = polls.first().configIndex();
@@ -49,6 +50,9 @@ final class ConfigurationCheck {
         Status before = polls.statusBefore(member.node());
         long memberIndex = member.status().getConfigIndex();
         if (first == null || now == null || before == null || member.node().isDamaged()) {
+            return null;
+        }
+        if (memberIndex < first && member.node().transfer() != null) {
             return null;
         }
         if (memberIndex < first || memberIndex > now && before.getConfigIndex() > first) {

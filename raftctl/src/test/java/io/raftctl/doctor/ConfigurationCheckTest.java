@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
+import io.raftd.protocol.wire.SnapshotTransfer;
 import io.raftd.text.Steps;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,17 @@ class ConfigurationCheckTest {
                 .containsEntry("leaderConfigIndex", 9L)
                 .containsEntry("voters", List.of("n1", "n2", "n3"));
         assertThat(fixture.codes()).containsExactly(FindingCode.OTHER_CONFIGURATION);
+    }
+
+    @Test
+    void memberThatIsBeingSentASnapshotWillGetTheConfigurationWithIt() {
+        FactsFixture fixture = new FactsFixture()
+                .all(status -> status.setConfigIndex(9))
+                .node("n2", status -> status.setConfigIndex(1))
+                .peer(
+                        "n2",
+                        peer -> peer.setTransfer(SnapshotTransfer.newBuilder().setTotalBytes(9)));
+        assertThat(fixture.codes()).doesNotContain(FindingCode.OTHER_CONFIGURATION);
     }
 
     @Test
