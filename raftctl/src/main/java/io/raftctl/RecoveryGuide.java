@@ -1,10 +1,9 @@
 package io.raftctl;
 
-import io.raftctl.output.Column;
-import io.raftctl.output.Document;
-import io.raftctl.output.Json;
-import io.raftctl.output.TextPage;
-
+import io.raftctl.cli.output.Column;
+import io.raftctl.cli.output.Document;
+import io.raftctl.cli.output.Json;
+import io.raftctl.cli.output.TextPage;
 import java.util.ArrayList;
 import java.util.List;
 

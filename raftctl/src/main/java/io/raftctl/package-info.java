@@ -1,6 +1,6 @@
 /**
- * The entry point of raftctl and its list of subcommands, which are called verbs. Each feature has
- * its own subpackage.
+ * The entry point of raftctl and its list of subcommands, which are called verbs. The page
+ * {@code raftd/docs/architecture.md} shows the subpackages.
  */
 @NullMarked
 package io.raftctl;

@@ -1,7 +1,7 @@
 package io.raftctl.cli;
 
-import io.raftctl.output.Document;
-import io.raftctl.output.Json;
+import io.raftctl.cli.output.Document;
+import io.raftctl.cli.output.Json;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

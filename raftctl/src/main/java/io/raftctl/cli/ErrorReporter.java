@@ -1,7 +1,7 @@
 package io.raftctl.cli;
 
 import io.raftctl.cli.config.ClusterContext;
-import io.raftctl.output.OutputException;
+import io.raftctl.cli.output.OutputException;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;

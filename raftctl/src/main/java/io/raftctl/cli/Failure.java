@@ -1,9 +1,9 @@
 package io.raftctl.cli;
 
-import io.raftctl.output.Json;
-import io.raftctl.output.OutputException;
-import io.raftctl.output.StepJson;
-import io.raftctl.output.TextPage;
+import io.raftctl.cli.output.Json;
+import io.raftctl.cli.output.OutputException;
+import io.raftctl.cli.output.StepJson;
+import io.raftctl.cli.output.TextPage;
 import io.raftd.client.NodeReply;
 import io.raftd.client.Outcome;
 import io.raftd.client.api.RaftdException;

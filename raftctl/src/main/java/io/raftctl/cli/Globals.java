@@ -1,8 +1,8 @@
 package io.raftctl.cli;
 
-import io.raftctl.output.Output;
-import io.raftctl.output.OutputFormat;
-import io.raftctl.output.TextStyle;
+import io.raftctl.cli.output.Output;
+import io.raftctl.cli.output.OutputFormat;
+import io.raftctl.cli.output.TextStyle;
 import io.raftd.text.Step;
 import io.raftd.text.TerminalText;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.raftctl.cli;
 
-import io.raftctl.output.TextPage;
+import io.raftctl.cli.output.TextPage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

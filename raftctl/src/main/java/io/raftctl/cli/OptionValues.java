@@ -1,11 +1,10 @@
 package io.raftctl.cli;
 
-import io.raftctl.output.OutputFormat;
+import io.raftctl.cli.output.OutputFormat;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Phrases;
 import io.raftd.text.Spelling;
 import io.raftd.units.Quantities;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

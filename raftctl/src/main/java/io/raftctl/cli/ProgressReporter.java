@@ -1,6 +1,6 @@
 package io.raftctl.cli;
 
-import io.raftctl.output.ProgressBar;
+import io.raftctl.cli.output.ProgressBar;
 import io.raftd.files.ByteMeters;
 import io.raftd.text.Phrases;
 import io.raftd.text.TerminalText;

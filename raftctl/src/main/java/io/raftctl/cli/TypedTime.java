@@ -1,6 +1,6 @@
 package io.raftctl.cli;
 
-import io.raftctl.output.Text;
+import io.raftctl.cli.output.Text;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Phrases;
 import io.raftd.units.Times;

@@ -1,8 +1,8 @@
 package io.raftctl.cli;
 
-import io.raftctl.output.Output;
-import io.raftctl.output.OutputFormat;
-import io.raftctl.output.TextStyle;
+import io.raftctl.cli.output.Output;
+import io.raftctl.cli.output.OutputFormat;
+import io.raftctl.cli.output.TextStyle;
 import io.raftd.files.ProgramFiles;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;

@@ -1,13 +1,12 @@
 package io.raftctl.cluster;
 
-import io.raftctl.diagnosis.Assessment;
-import io.raftctl.diagnosis.Verdict;
-import io.raftctl.output.Tone;
-import io.raftctl.view.ClusterView;
-import io.raftctl.view.NodeView;
-import io.raftctl.view.Quorum;
+import io.raftctl.cli.output.Tone;
+import io.raftctl.cluster.diagnosis.Assessment;
+import io.raftctl.cluster.diagnosis.Verdict;
+import io.raftctl.cluster.view.ClusterView;
+import io.raftctl.cluster.view.NodeView;
+import io.raftctl.cluster.view.Quorum;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

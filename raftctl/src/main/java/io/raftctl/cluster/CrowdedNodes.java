@@ -1,12 +1,11 @@
 package io.raftctl.cluster;
 
 import io.raftctl.cli.Machine;
-import io.raftctl.view.ClusterView;
-import io.raftctl.view.NodeView;
-import io.raftctl.view.ProbeResult;
+import io.raftctl.cluster.view.ClusterView;
+import io.raftctl.cluster.view.NodeView;
+import io.raftctl.cluster.view.ProbeResult;
 import io.raftd.client.Contact;
 import io.raftd.protocol.wire.Status;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;

@@ -1,9 +1,8 @@
 package io.raftctl.cluster;
 
-import io.raftctl.output.Text;
-import io.raftctl.view.ClusterView;
+import io.raftctl.cli.output.Text;
+import io.raftctl.cluster.view.ClusterView;
 import io.raftd.protocol.wire.Status;
-
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -3,7 +3,7 @@ package io.raftctl.cluster;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Option;
 import io.raftctl.cli.Syntax;
-import io.raftctl.view.ClusterView;
+import io.raftctl.cluster.view.ClusterView;
 
 /**
  * The option {@code --max-lag} of {@code raftctl health} and {@code raftctl doctor}. It sets how

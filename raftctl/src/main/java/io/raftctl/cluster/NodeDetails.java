@@ -1,13 +1,13 @@
 package io.raftctl.cluster;
 
-import io.raftctl.diagnosis.NodeStateText;
-import io.raftctl.diagnosis.ZoneReport;
-import io.raftctl.output.Details;
-import io.raftctl.output.ShortText;
-import io.raftctl.output.Text;
-import io.raftctl.view.AlarmText;
-import io.raftctl.view.ClockOffset;
-import io.raftctl.view.NodeView;
+import io.raftctl.cli.output.Details;
+import io.raftctl.cli.output.ShortText;
+import io.raftctl.cli.output.Text;
+import io.raftctl.cluster.diagnosis.NodeStateText;
+import io.raftctl.cluster.diagnosis.ZoneReport;
+import io.raftctl.cluster.view.AlarmText;
+import io.raftctl.cluster.view.ClockOffset;
+import io.raftctl.cluster.view.NodeView;
 import io.raftd.protocol.status.DiskHeadroom;
 import io.raftd.protocol.status.StateSize;
 import io.raftd.protocol.wire.Activity;

@@ -1,11 +1,11 @@
 package io.raftctl.cluster;
 
-import io.raftctl.diagnosis.NodeStateText;
-import io.raftctl.output.Details;
-import io.raftctl.output.ShortText;
-import io.raftctl.output.Text;
-import io.raftctl.view.ClusterView;
-import io.raftctl.view.NodeView;
+import io.raftctl.cli.output.Details;
+import io.raftctl.cli.output.ShortText;
+import io.raftctl.cli.output.Text;
+import io.raftctl.cluster.diagnosis.NodeStateText;
+import io.raftctl.cluster.view.ClusterView;
+import io.raftctl.cluster.view.NodeView;
 import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.LinkProblem;

@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Machine;
-import io.raftctl.view.BrokenLink;
-import io.raftctl.view.ClusterView;
-import io.raftctl.view.NodeView;
-import io.raftctl.view.ProbeResult;
+import io.raftctl.cluster.view.BrokenLink;
+import io.raftctl.cluster.view.ClusterView;
+import io.raftctl.cluster.view.NodeView;
+import io.raftctl.cluster.view.ProbeResult;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.wire.Status;
 import java.time.Duration;

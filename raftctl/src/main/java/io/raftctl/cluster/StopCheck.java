@@ -1,8 +1,8 @@
 package io.raftctl.cluster;
 
-import io.raftctl.view.ClusterView;
-import io.raftctl.view.NodeView;
-import io.raftctl.view.Quorum;
+import io.raftctl.cluster.view.ClusterView;
+import io.raftctl.cluster.view.NodeView;
+import io.raftctl.cluster.view.Quorum;
 import io.raftd.protocol.wire.Status;
 import io.raftd.quorum.Voters;
 import io.raftd.text.Phrases;

@@ -1,8 +1,8 @@
 package io.raftctl.cluster;
 
 import io.raftctl.cli.ProgressReporter;
-import io.raftctl.view.ClusterView;
-import io.raftctl.view.NodeView;
+import io.raftctl.cluster.view.ClusterView;
+import io.raftctl.cluster.view.NodeView;
 import io.raftd.protocol.wire.SnapshotTransfer;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.TransferReport;

@@ -2,7 +2,7 @@ package io.raftctl.cluster;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
-import io.raftctl.view.ClusterView;
+import io.raftctl.cluster.view.ClusterView;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Barrier;

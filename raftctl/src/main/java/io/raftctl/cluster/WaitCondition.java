@@ -1,10 +1,10 @@
 package io.raftctl.cluster;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.diagnosis.Assessment;
-import io.raftctl.diagnosis.MemberLookup;
-import io.raftctl.view.ClusterView;
-import io.raftctl.view.NodeView;
+import io.raftctl.cluster.diagnosis.Assessment;
+import io.raftctl.cluster.diagnosis.MemberLookup;
+import io.raftctl.cluster.view.ClusterView;
+import io.raftctl.cluster.view.NodeView;
 import io.raftd.protocol.wire.Status;
 import io.raftd.quorum.Fitness;
 import io.raftd.text.InvalidInputException;

@@ -1,7 +1,7 @@
 /**
- * What the verbs share for working with a running cluster. {@link io.raftctl.cluster.ClusterProbe}
- * gets the status of all nodes. {@link io.raftctl.cluster.ClusterSummary} describes the cluster's
- * health. {@link io.raftctl.cluster.Store} sends requests for keys and leases.
+ * What the verbs share for looking at a running cluster. {@link io.raftctl.cluster.ClusterProbe}
+ * polls the nodes. {@code view} derives the cluster's state from their answers, {@code timeline}
+ * its past from their journals, and {@code diagnosis} judges both.
  */
 @NullMarked
 package io.raftctl.cluster;

@@ -1,17 +1,17 @@
 package io.raftctl.dashboard;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.raftctl.cli.output.Json;
+import io.raftctl.cli.output.JsonFields;
 import io.raftctl.cluster.TrialRead;
+import io.raftctl.cluster.timeline.NodeEvent;
+import io.raftctl.cluster.view.ClockOffset;
+import io.raftctl.cluster.view.ProbeResult;
 import io.raftctl.dashboard.model.Poll;
-import io.raftctl.events.EventDecoder;
-import io.raftctl.events.timeline.NodeEvent;
-import io.raftctl.lock.LockSurvey;
+import io.raftctl.health.events.EventDecoder;
+import io.raftctl.keys.lock.LockSurvey;
 import io.raftctl.log.RecentEntries;
 import io.raftctl.log.RecentEntries.Line;
-import io.raftctl.output.Json;
-import io.raftctl.output.JsonFields;
-import io.raftctl.view.ClockOffset;
-import io.raftctl.view.ProbeResult;
 import io.raftd.client.Contact;
 import io.raftd.protocol.wire.Activity;
 import io.raftd.protocol.wire.Status;

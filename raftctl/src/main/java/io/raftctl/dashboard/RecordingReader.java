@@ -1,8 +1,8 @@
 package io.raftctl.dashboard;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.output.JsonFields;
 import io.raftctl.dashboard.model.Poll;
-import io.raftctl.output.JsonFields;
 import io.raftd.files.FileProblem;
 import io.raftd.files.TextFile;
 import io.raftd.protocol.ErrorCode;

@@ -2,8 +2,8 @@ package io.raftctl.dashboard;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.VersionCommand;
+import io.raftctl.cli.output.Json;
 import io.raftctl.dashboard.model.Poll;
-import io.raftctl.output.Json;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import java.io.Closeable;

@@ -1,6 +1,6 @@
 package io.raftctl.dashboard;
 
-import io.raftctl.view.ProbeResult;
+import io.raftctl.cluster.view.ProbeResult;
 import io.raftd.text.Advice;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

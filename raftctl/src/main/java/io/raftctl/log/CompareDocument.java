@@ -1,10 +1,10 @@
 package io.raftctl.log;
 
+import io.raftctl.cli.output.Column;
+import io.raftctl.cli.output.Document;
+import io.raftctl.cli.output.Json;
+import io.raftctl.cli.output.TextPage;
 import io.raftctl.log.LogComparison.EntryRange;
-import io.raftctl.output.Column;
-import io.raftctl.output.Document;
-import io.raftctl.output.Json;
-import io.raftctl.output.TextPage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

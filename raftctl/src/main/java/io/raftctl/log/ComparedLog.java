@@ -1,11 +1,11 @@
 package io.raftctl.log;
 
-import io.raftctl.backup.RunningLog;
-import io.raftctl.offline.DirectoryLog;
-import io.raftctl.offline.LogDecoder;
-import io.raftctl.offline.LogEntry;
-import io.raftctl.offline.StoppedNode.Contents;
-import io.raftctl.offline.StoppedNode.SnapshotMetadata;
+import io.raftctl.storage.entries.LogDecoder;
+import io.raftctl.storage.entries.LogEntry;
+import io.raftctl.storage.files.DirectoryLog;
+import io.raftctl.storage.files.StoppedNode.Contents;
+import io.raftctl.storage.files.StoppedNode.SnapshotMetadata;
+import io.raftctl.storage.remote.RunningLog;
 import io.raftd.protocol.wire.LogStatsResult;
 import java.nio.file.Path;
 import java.util.HashMap;

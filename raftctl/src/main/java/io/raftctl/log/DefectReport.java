@@ -1,7 +1,7 @@
 package io.raftctl.log;
 
 import io.raftctl.cli.Globals;
-import io.raftctl.offline.StoppedNode.Contents;
+import io.raftctl.storage.files.StoppedNode.Contents;
 
 /** Reports the defects that were found in a node's data directory. */
 final class DefectReport {

@@ -1,11 +1,10 @@
 package io.raftctl.log;
 
-import io.raftctl.output.Column;
-import io.raftctl.output.Json;
-import io.raftctl.output.Text;
-import io.raftctl.output.TextPage;
+import io.raftctl.cli.output.Column;
+import io.raftctl.cli.output.Json;
+import io.raftctl.cli.output.Text;
+import io.raftctl.cli.output.TextPage;
 import io.raftd.protocol.wire.DiskUsage;
-
 import java.util.List;
 
 /** Shows what each kind of a node's files takes of its disk, and what it may take. */

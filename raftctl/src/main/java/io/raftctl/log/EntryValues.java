@@ -1,11 +1,9 @@
 package io.raftctl.log;
 
 import com.google.protobuf.ByteString;
-
-import io.raftctl.offline.LogEntry;
-import io.raftctl.offline.Operation;
-import io.raftctl.output.Text;
-
+import io.raftctl.cli.output.Text;
+import io.raftctl.storage.entries.LogEntry;
+import io.raftctl.storage.entries.Operation;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.raftctl.log;
 
-import io.raftctl.backup.ClusterLog;
-import io.raftctl.backup.RunningLog;
-import io.raftctl.offline.LogTimes;
-import io.raftctl.offline.NodeLog;
+import io.raftctl.storage.entries.LogTimes;
+import io.raftctl.storage.entries.NodeLog;
+import io.raftctl.storage.remote.ClusterLog;
+import io.raftctl.storage.remote.RunningLog;
 import io.raftd.protocol.wire.ArchiveListed.ClockRun;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package io.raftctl.log;
 
-import io.raftctl.backup.RunningLog;
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
@@ -9,11 +8,12 @@ import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
-import io.raftctl.offline.DirectoryLog;
-import io.raftctl.offline.DirectoryLog.Scope;
-import io.raftctl.offline.StoppedNode.Contents;
-import io.raftctl.view.ClusterView;
-import io.raftctl.view.NodeView;
+import io.raftctl.cluster.view.ClusterView;
+import io.raftctl.cluster.view.NodeView;
+import io.raftctl.storage.files.DirectoryLog;
+import io.raftctl.storage.files.DirectoryLog.Scope;
+import io.raftctl.storage.files.StoppedNode.Contents;
+import io.raftctl.storage.remote.RunningLog;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Status;

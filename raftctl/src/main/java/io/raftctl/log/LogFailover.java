@@ -1,11 +1,11 @@
 package io.raftctl.log;
 
-import io.raftctl.backup.RunningLog;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
-import io.raftctl.view.NodeView;
+import io.raftctl.cluster.view.NodeView;
+import io.raftctl.storage.remote.RunningLog;
 import io.raftd.protocol.ErrorCode;
 import java.time.Duration;
 import java.util.Comparator;

@@ -1,11 +1,11 @@
 package io.raftctl.log;
 
-import io.raftctl.offline.LogEntry;
-import io.raftctl.offline.Operation;
-import io.raftctl.output.Column;
-import io.raftctl.output.Json;
-import io.raftctl.output.Listing;
-import io.raftctl.output.Text;
+import io.raftctl.cli.output.Column;
+import io.raftctl.cli.output.Json;
+import io.raftctl.cli.output.Listing;
+import io.raftctl.cli.output.Text;
+import io.raftctl.storage.entries.LogEntry;
+import io.raftctl.storage.entries.Operation;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.raftctl.log;
 
-import io.raftctl.backup.ClusterLog;
-import io.raftctl.backup.RunningLog;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.NodeArgument;
 import io.raftctl.cli.Option;
@@ -9,7 +7,9 @@ import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
-import io.raftctl.view.ClusterView;
+import io.raftctl.cluster.view.ClusterView;
+import io.raftctl.storage.remote.ClusterLog;
+import io.raftctl.storage.remote.RunningLog;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

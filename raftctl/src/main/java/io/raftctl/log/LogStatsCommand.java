@@ -1,17 +1,17 @@
 package io.raftctl.log;
 
-import io.raftctl.backup.RunningLog;
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Verb;
+import io.raftctl.cli.output.Column;
+import io.raftctl.cli.output.Document;
+import io.raftctl.cli.output.Json;
+import io.raftctl.cli.output.Text;
+import io.raftctl.cli.output.TextPage;
 import io.raftctl.cluster.ClusterProbe;
-import io.raftctl.offline.StoppedNode;
-import io.raftctl.offline.StoppedNode.Contents;
-import io.raftctl.offline.StoppedNode.SegmentFile;
-import io.raftctl.output.Column;
-import io.raftctl.output.Document;
-import io.raftctl.output.Json;
-import io.raftctl.output.Text;
-import io.raftctl.output.TextPage;
+import io.raftctl.storage.files.StoppedNode;
+import io.raftctl.storage.files.StoppedNode.Contents;
+import io.raftctl.storage.files.StoppedNode.SegmentFile;
+import io.raftctl.storage.remote.RunningLog;
 import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.text.Phrases;
 import java.nio.file.Path;

@@ -1,14 +1,14 @@
 package io.raftctl.log;
 
-import io.raftctl.backup.RunningLog;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.output.Text;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.view.NodeView;
 import io.raftctl.log.RecentEntries.Line;
-import io.raftctl.offline.DamageException;
-import io.raftctl.offline.LogDecoder;
-import io.raftctl.offline.LogEntry;
-import io.raftctl.output.Text;
-import io.raftctl.view.NodeView;
+import io.raftctl.storage.DamageException;
+import io.raftctl.storage.entries.LogDecoder;
+import io.raftctl.storage.entries.LogEntry;
+import io.raftctl.storage.remote.RunningLog;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Status;
 import java.nio.charset.StandardCharsets;

@@ -1,14 +1,14 @@
 package io.raftctl.log;
 
-import io.raftctl.backup.RemoteSnapshots;
-import io.raftctl.backup.RunningLog;
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Job;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
-import io.raftctl.offline.PastVerifier;
-import io.raftctl.offline.StoppedNode;
-import io.raftctl.offline.StoppedNode.Contents;
+import io.raftctl.storage.files.PastVerifier;
+import io.raftctl.storage.files.StoppedNode;
+import io.raftctl.storage.files.StoppedNode.Contents;
+import io.raftctl.storage.remote.RemoteSnapshots;
+import io.raftctl.storage.remote.RunningLog;
 import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.LogVerified;
 import java.nio.file.Path;

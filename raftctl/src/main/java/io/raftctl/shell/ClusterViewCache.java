@@ -5,7 +5,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
-import io.raftctl.view.ClusterView;
+import io.raftctl.cluster.view.ClusterView;
 import io.raftd.protocol.ErrorCode;
 import java.io.Closeable;
 import java.time.Duration;

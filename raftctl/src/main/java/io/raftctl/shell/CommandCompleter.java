@@ -1,7 +1,7 @@
 package io.raftctl.shell;
 
 import io.raftctl.cli.Globals;
-import io.raftctl.output.Text;
+import io.raftctl.cli.output.Text;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

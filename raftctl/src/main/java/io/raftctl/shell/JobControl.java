@@ -1,6 +1,6 @@
 package io.raftctl.shell;
 
-import io.raftctl.process.Host;
+import io.raftctl.cli.process.Host;
 import java.io.OutputStream;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;

@@ -2,9 +2,8 @@ package io.raftctl.shell;
 
 import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.cluster.ClusterSummary;
-import io.raftctl.view.ClusterView;
+import io.raftctl.cluster.view.ClusterView;
 import io.raftd.text.TerminalText;
-
 import org.jspecify.annotations.Nullable;
 
 /** Builds the prompt of the interactive shell from the cluster's id, leader and health. */

@@ -2,8 +2,8 @@ package io.raftctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.offline.SampleLog;
-import io.raftctl.offline.SampleSnapshot;
+import io.raftctl.storage.files.SampleLog;
+import io.raftctl.storage.files.SampleSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,11 @@
 package io.raftctl.cli;
 
-import io.raftctl.output.Text;
+import io.raftctl.cli.output.Text;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.SettingInfo;
 import io.raftd.protocol.wire.SettingInfo.Agreement;
 import io.raftd.protocol.wire.Status;
-
 import java.util.List;
 
 /** Puts the settings that members compare into a made-up status. */

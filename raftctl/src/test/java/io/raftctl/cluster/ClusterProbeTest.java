@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode;
 import io.raftctl.cli.Machine;
-import io.raftctl.diagnosis.Assessment;
+import io.raftctl.cluster.diagnosis.Assessment;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.protocol.Endpoint;

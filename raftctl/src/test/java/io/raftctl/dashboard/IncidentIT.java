@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.raftctl.cli.Cli;
+import io.raftctl.cluster.diagnosis.Assessment;
+import io.raftctl.cluster.diagnosis.Health;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.PerformanceSample;
 import io.raftctl.dashboard.model.Poll;
-import io.raftctl.diagnosis.Assessment;
-import io.raftctl.diagnosis.Health;
 import io.raftctl.e2e.OperatedCluster;
 import io.raftctl.e2e.ProcessCluster;
 import io.raftd.client.api.RaftdClient;

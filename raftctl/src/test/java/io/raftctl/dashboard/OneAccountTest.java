@@ -2,13 +2,13 @@ package io.raftctl.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftctl.cluster.timeline.ElectionHistory;
+import io.raftctl.cluster.timeline.LeaderChange;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.Role;
 import io.raftctl.dashboard.model.RoleHistory;
-import io.raftctl.events.timeline.ElectionHistory;
-import io.raftctl.events.timeline.LeaderChange;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode.Answer;
+import io.raftctl.cluster.diagnosis.Assessment;
+import io.raftctl.cluster.diagnosis.Finding;
+import io.raftctl.cluster.diagnosis.FindingCode;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.terminal.UiEventQueue;
-import io.raftctl.diagnosis.Assessment;
-import io.raftctl.diagnosis.Finding;
-import io.raftctl.diagnosis.FindingCode;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.EventsPage;
 import io.raftd.protocol.wire.Request.OpCase;

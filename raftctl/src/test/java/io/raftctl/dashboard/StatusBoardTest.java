@@ -2,8 +2,8 @@ package io.raftctl.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.view.ClockOffset;
-import io.raftctl.view.ProbeResult;
+import io.raftctl.cluster.view.ClockOffset;
+import io.raftctl.cluster.view.ProbeResult;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Advice;
 import java.util.List;

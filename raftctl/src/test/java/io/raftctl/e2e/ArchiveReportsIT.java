@@ -3,10 +3,10 @@ package io.raftctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftctl.backup.ClusterLog;
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.storage.remote.ClusterLog;
 import io.raftd.protocol.wire.ArchiveListed.ClockRun;
 import io.raftd.protocol.wire.Status;
 import java.util.List;

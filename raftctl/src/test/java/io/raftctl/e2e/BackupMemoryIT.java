@@ -2,7 +2,7 @@ package io.raftctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.offline.SampleSnapshot;
+import io.raftctl.storage.files.SampleSnapshot;
 import io.raftd.client.api.Bytes;
 import io.raftd.client.api.RaftdClient;
 import io.raftd.kv.BulkState;

@@ -3,7 +3,7 @@ package io.raftctl.e2e;
 import static io.raftctl.house.RequiredPrograms.needs;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.process.ProcessTree;
+import io.raftctl.cli.process.ProcessTree;
 import io.raftd.testing.Ended;
 import io.raftd.testing.FreePorts;
 import io.raftd.testing.Subprocess;

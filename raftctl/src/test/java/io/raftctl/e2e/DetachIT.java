@@ -4,7 +4,7 @@ import static io.raftd.fixture.DaemonProcess.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftctl.process.Host;
+import io.raftctl.cli.process.Host;
 import io.raftd.cluster.TestHost;
 import io.raftd.cluster.Volume;
 import io.raftd.testing.Ended;

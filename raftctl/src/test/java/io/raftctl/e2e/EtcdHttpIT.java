@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
-import io.raftctl.tls.ExternalTool;
+import io.raftctl.access.tls.ExternalTool;
 import io.raftd.etcd.client.GrpcClient;
 import io.raftd.etcd.client.GrpcStream;
 import io.raftd.etcd.grpc.GrpcException;

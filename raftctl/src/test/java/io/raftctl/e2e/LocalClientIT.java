@@ -3,7 +3,7 @@ package io.raftctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftctl.tls.OpenSslPki;
+import io.raftctl.access.tls.OpenSslPki;
 import io.raftd.fixture.DaemonProcess;
 import io.raftd.testing.Ended;
 import io.raftd.testing.FreePorts;

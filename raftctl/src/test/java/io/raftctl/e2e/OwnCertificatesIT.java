@@ -3,8 +3,8 @@ package io.raftctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftctl.tls.ExternalTool;
-import io.raftctl.tls.OpenSslPki;
+import io.raftctl.access.tls.ExternalTool;
+import io.raftctl.access.tls.OpenSslPki;
 import io.raftd.fixture.LiveNode;
 import io.raftd.testing.Ended;
 import java.io.IOException;

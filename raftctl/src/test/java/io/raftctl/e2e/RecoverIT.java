@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.raftctl.offline.StartRevision;
+import io.raftctl.storage.files.StartRevision;
 import io.raftd.fixture.LiveNode;
 import io.raftd.testing.Ended;
 import java.io.IOException;

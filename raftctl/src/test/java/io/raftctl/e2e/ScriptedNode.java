@@ -4,7 +4,7 @@ import static io.raftd.fixture.DaemonProcess.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftctl.process.Host;
+import io.raftctl.cli.process.Host;
 import io.raftd.fixture.DaemonProcess;
 import io.raftd.fixture.LiveNode;
 import io.raftd.testing.Ended;

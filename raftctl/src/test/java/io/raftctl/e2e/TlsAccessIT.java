@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
-import io.raftctl.tls.ExternalTool;
+import io.raftctl.access.tls.ExternalTool;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.api.HeldLock;
 import io.raftd.client.api.KeyEvent;

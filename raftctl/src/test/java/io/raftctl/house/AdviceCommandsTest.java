@@ -34,8 +34,8 @@ class AdviceCommandsTest {
             // These name the verb that wrote a file.
             "dashboard/RecordingReader.java",
             // These set up a cluster, and were not given its address.
-            "playground/UpOptions.java",
-            "tls");
+            "lab/playground/UpOptions.java",
+            "access/tls");
 
     @Test
     void commandsThatContactAClusterAreArguments() {

@@ -79,7 +79,7 @@ class LayeringTest {
     private static final String HOST = "io.raftd.host";
     private static final String DISK = "io.raftd.disk";
     private static final String TRACE = "io.raftd.trace";
-    private static final String TRACE_VERBS = "io.raftctl.trace";
+    private static final String TRACE_VERBS = "io.raftctl.keys.trace";
     private static final String DAEMON = "io.raftd";
     private static final String ASSEMBLY = "io.raftd.assembly";
     private static final String FILES = "io.raftd.files";
@@ -88,9 +88,9 @@ class LayeringTest {
     private static final String UNITS = "io.raftd.units";
     private static final String KEYS = "io.raftd.keys";
     private static final String ETCD = "io.raftd.etcd";
-    private static final String IMPORT = "io.raftctl.etcd";
+    private static final String IMPORT = "io.raftctl.backup.etcd";
     private static final String WATCH = "io.raftd.watch";
-    private static final String CLIENTS = "io.raftctl.clients";
+    private static final String CLIENTS = "io.raftctl.health.clients";
     private static final String SHARES = "io.raftd.capacity.clients";
     private static final String CAPACITY = "io.raftd.capacity";
     private static final String WORK = "io.raftd.capacity.work";
@@ -101,32 +101,36 @@ class LayeringTest {
     private static final String TEXT = "io.raftd.text";
     private static final String TLS = "io.raftd.tls";
     private static final String SECURITY = "io.raftd.security";
-    private static final String TLS_VERBS = "io.raftctl.tls";
+    private static final String TLS_VERBS = "io.raftctl.access.tls";
     private static final String SIGNALS = "io.raftd.signals";
     private static final String RAFTCTL = "io.raftctl";
     private static final String CLI = "io.raftctl.cli";
-    private static final String OUTPUT = "io.raftctl.output";
-    private static final String OFFLINE = "io.raftctl.offline";
+    private static final String OUTPUT = "io.raftctl.cli.output";
+    private static final String OFFLINE = "io.raftctl.storage.files";
+    private static final String ENTRIES = "io.raftctl.storage.entries";
+    private static final String STORAGE_ERRORS = "io.raftctl.storage";
+    private static final String REMOTE = "io.raftctl.storage.remote";
+    private static final String MANY_KEYS = "io.raftctl.storage.keys";
     private static final String CLUSTER = "io.raftctl.cluster";
-    private static final String DIAGNOSIS = "io.raftctl.diagnosis";
-    private static final String VIEW = "io.raftctl.view";
-    private static final String BENCH = "io.raftctl.bench";
+    private static final String DIAGNOSIS = "io.raftctl.cluster.diagnosis";
+    private static final String VIEW = "io.raftctl.cluster.view";
+    private static final String BENCH = "io.raftctl.lab.bench";
     private static final String DASHBOARD = "io.raftctl.dashboard";
-    private static final String DOCTOR = "io.raftctl.doctor";
-    private static final String DRILL = "io.raftctl.drill";
-    private static final String EVENTS = "io.raftctl.events";
-    private static final String TIMELINE = "io.raftctl.events.timeline";
-    private static final String INSPECT = "io.raftctl.inspect";
-    private static final String LOCK = "io.raftctl.lock";
+    private static final String DOCTOR = "io.raftctl.health.doctor";
+    private static final String DRILL = "io.raftctl.lab.drill";
+    private static final String EVENTS = "io.raftctl.health.events";
+    private static final String TIMELINE = "io.raftctl.cluster.timeline";
+    private static final String INSPECT = "io.raftctl.health.inspect";
+    private static final String LOCK = "io.raftctl.keys.lock";
     private static final String LOG = "io.raftctl.log";
-    private static final String MEMBER = "io.raftctl.member";
-    private static final String PLAYGROUND = "io.raftctl.playground";
-    private static final String PROCESS = "io.raftctl.process";
-    private static final String RECOVER = "io.raftctl.recover";
+    private static final String MEMBER = "io.raftctl.members";
+    private static final String PLAYGROUND = "io.raftctl.lab.playground";
+    private static final String PROCESS = "io.raftctl.cli.process";
+    private static final String RECOVER = "io.raftctl.backup.recover";
     private static final String SHELL = "io.raftctl.shell";
-    private static final String BACKUP = "io.raftctl.backup";
-    private static final String SNAPSHOT = "io.raftctl.snapshot";
-    private static final String KV_VERBS = "io.raftctl.kv";
+    private static final String PAST = "io.raftctl.storage.past";
+    private static final String SNAPSHOT = "io.raftctl.backup.snapshot";
+    private static final String KV_VERBS = "io.raftctl.keys.kv";
 
     /** The layer of all dashboard subpackages. They draw the screen and handle key presses. */
     private static final String DASHBOARD_UI = "io.raftctl.dashboard.*";
@@ -243,8 +247,24 @@ class LayeringTest {
             Map.entry(CLIENT, Set.of(TLS, PROTOCOL)),
             Map.entry(OUTPUT, Set.of()),
             Map.entry(CLI, Set.of(TLS, PROTOCOL, CLIENT, OUTPUT, FILES, UNITS, SIGNALS)),
+            Map.entry(STORAGE_ERRORS, Set.of(PROTOCOL, CLI)),
             Map.entry(
-                    OFFLINE, Set.of(ACCOUNTS, RAFT, NODE, STORAGE, KV, WORK, FILES, PROTOCOL, CLI)),
+                    ENTRIES,
+                    Set.of(STORAGE_ERRORS, ACCOUNTS, RAFT, NODE, STORAGE, KV, PROTOCOL, CLI)),
+            Map.entry(
+                    OFFLINE,
+                    Set.of(
+                            STORAGE_ERRORS,
+                            ENTRIES,
+                            ACCOUNTS,
+                            RAFT,
+                            NODE,
+                            STORAGE,
+                            KV,
+                            WORK,
+                            FILES,
+                            PROTOCOL,
+                            CLI)),
             Map.entry(TIMELINE, Set.of()),
             Map.entry(VIEW, Set.of(TIMELINE, CLIENT, PROTOCOL)),
             Map.entry(DIAGNOSIS, Set.of(VIEW, TIMELINE, CLIENT, PROTOCOL, OUTPUT, FILES, TLS)),
@@ -257,7 +277,19 @@ class LayeringTest {
 
     /** The layers that every verb package may use. */
     private static final Set<String> FOR_ALL_VERBS = Set.of(
-            TLS, CLI, OUTPUT, CLUSTER, DIAGNOSIS, VIEW, PROCESS, CLIENT, PROTOCOL, FILES, UNITS);
+            TLS,
+            CLI,
+            OUTPUT,
+            CLUSTER,
+            MANY_KEYS,
+            STORAGE_ERRORS,
+            DIAGNOSIS,
+            VIEW,
+            PROCESS,
+            CLIENT,
+            PROTOCOL,
+            FILES,
+            UNITS);
 
     /** Maps a verb package to the layers it may use in addition to {@link #FOR_ALL_VERBS}. */
     private static final Map<String, Set<String>> FOR_SOME_VERBS = Map.ofEntries(
@@ -265,24 +297,25 @@ class LayeringTest {
             Map.entry(
                     DASHBOARD,
                     Set.of(DASHBOARD_UI, EVENTS, TIMELINE, LOCK, LOG, KV_VERBS, CLIENTS)),
-            Map.entry("io.raftctl.debug", Set.of(EVENTS, TIMELINE)),
+            Map.entry("io.raftctl.health.debug", Set.of(EVENTS, TIMELINE)),
             Map.entry(DOCTOR, Set.of(EVENTS, TIMELINE, PLAYGROUND)),
-            Map.entry(DRILL, Set.of(PLAYGROUND, OFFLINE, BACKUP)),
+            Map.entry(DRILL, Set.of(PLAYGROUND, ENTRIES, REMOTE)),
             Map.entry(EVENTS, Set.of(TIMELINE, OFFLINE)),
-            Map.entry(KV_VERBS, Set.of(OFFLINE, BACKUP)),
-            Map.entry(IMPORT, Set.of(ACCOUNTS, ETCD, OFFLINE, BACKUP, KV)),
-            Map.entry(INSPECT, Set.of(EVENTS, "io.raftctl.status")),
+            Map.entry(KV_VERBS, Set.of(OFFLINE, REMOTE, PAST)),
+            Map.entry(IMPORT, Set.of(ACCOUNTS, ETCD, OFFLINE, PAST, KV)),
+            Map.entry(INSPECT, Set.of(EVENTS, "io.raftctl.health.status")),
             Map.entry(MEMBER, Set.of(INSPECT)),
-            Map.entry("io.raftctl.leader", Set.of(MEMBER)),
-            Map.entry("io.raftctl.readlease", Set.of(MEMBER)),
-            Map.entry(LOG, Set.of(OFFLINE, BACKUP)),
-            Map.entry("io.raftctl.undo", Set.of(OFFLINE, BACKUP)),
+            Map.entry("io.raftctl.members.leader", Set.of(MEMBER)),
+            Map.entry("io.raftctl.members.readlease", Set.of(MEMBER)),
+            Map.entry(LOG, Set.of(ENTRIES, OFFLINE, REMOTE)),
+            Map.entry("io.raftctl.log.undo", Set.of(ENTRIES, OFFLINE, REMOTE, PAST)),
             Map.entry(TRACE_VERBS, Set.of(KV_VERBS, TIMELINE)),
             Map.entry(PLAYGROUND, Set.of(TLS_VERBS)),
             Map.entry(RECOVER, Set.of(OFFLINE, RAFT, NODE, STORAGE, KV)),
             Map.entry(SHELL, Set.of(PLAYGROUND, LOCK)),
-            Map.entry(BACKUP, Set.of(OFFLINE, KV)),
-            Map.entry(SNAPSHOT, Set.of(OFFLINE, BACKUP, KV)));
+            Map.entry(REMOTE, Set.of(ENTRIES, OFFLINE)),
+            Map.entry(PAST, Set.of(ENTRIES, OFFLINE, REMOTE, KV)),
+            Map.entry(SNAPSHOT, Set.of(ENTRIES, OFFLINE, REMOTE, PAST, KV)));
 
     /**
      * Matches the classes of verb packages: all subpackages of raftctl that are not in
@@ -301,6 +334,7 @@ class LayeringTest {
                                     DASHBOARD_UI,
                                     DIAGNOSIS,
                                     VIEW,
+                                    ENTRIES,
                                     OFFLINE,
                                     READ,
                                     ETCD,
@@ -406,6 +440,11 @@ class LayeringTest {
     }
 
     @Test
+    void topPackagesOfRaftctlFormNoCycle() {
+        slices().matching("io.raftctl.(*)..").should().beFreeOfCycles().check(CLASSES);
+    }
+
+    @Test
     void commandsDoNotUseDaemonCodeDirectly() {
         check(noClasses()
                 .that()
@@ -417,7 +456,7 @@ class LayeringTest {
     @Test
     void offlineAndDashboardUiDoNotParseOrRunCommands() {
         check(noClasses()
-                .that(in(OFFLINE, DASHBOARD_UI))
+                .that(in(STORAGE_ERRORS, ENTRIES, OFFLINE, DASHBOARD_UI))
                 .should()
                 .dependOnClassesThat(in(CLI).and(
                                 not(belongToAnyOf(CodedException.class, SystemTerminal.class)))));
@@ -570,7 +609,8 @@ class LayeringTest {
         if (name.startsWith(DASHBOARD + ".")) {
             return DASHBOARD_UI;
         }
-        if (Set.of(TIMELINE, WORK, SHARES).contains(name)) {
+        if (Set.of(WORK, SHARES).contains(name)
+                || name.startsWith(RAFTCTL) && !name.equals(CLI + ".config")) {
             return name;
         }
         return String.join(".", Stream.of(name.split("\\.")).limit(3).toList());

@@ -8,7 +8,7 @@ import io.raftctl.cli.Cli.Result;
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode;
 import io.raftctl.cli.FakeNode.Answer;
-import io.raftctl.offline.SampleLog;
+import io.raftctl.storage.files.SampleLog;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.Request;

@@ -10,7 +10,7 @@ import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.log.EntryValues.Value;
 import io.raftctl.log.RecentEntries.Line;
-import io.raftctl.offline.SampleLog;
+import io.raftctl.storage.files.SampleLog;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.LogRead;
 import io.raftd.protocol.wire.Request;

@@ -4,7 +4,7 @@ import io.raftctl.cli.Cli;
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode.Answer;
 import io.raftctl.cli.GoldenTranscript;
-import io.raftctl.offline.SampleLog;
+import io.raftctl.storage.files.SampleLog;
 import io.raftd.protocol.wire.DiskUsage;
 import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.Request.OpCase;

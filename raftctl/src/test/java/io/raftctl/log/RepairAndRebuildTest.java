@@ -6,7 +6,7 @@ import com.google.gson.JsonObject;
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.Cli.Result;
 import io.raftctl.cli.FakeCluster;
-import io.raftctl.offline.SampleLog;
+import io.raftctl.storage.files.SampleLog;
 import io.raftd.storage.DataDirectory;
 import io.raftd.testing.FreePorts;
 import java.io.IOException;

@@ -78,10 +78,10 @@ class GeneratedFilesTest {
                         + Files.readString(cli.resolve("LockFence.java"))
                         + Files.readString(cli.resolve("TlsOptions.java"))
                         + Files.readString(cli.resolve("LoginOptions.java"))
-                        + Files.readString(cli.resolveSibling("auth/NewPassword.java"))
-                        + Files.readString(cli.resolveSibling("kv/WatchRunner.java"))
-                        + Files.readString(cli.resolveSibling("lock/LockedJob.java"))
-                        + Files.readString(cli.resolveSibling("process/ChildCommand.java")))
+                        + Files.readString(cli.resolveSibling("access/auth/NewPassword.java"))
+                        + Files.readString(cli.resolveSibling("keys/kv/WatchRunner.java"))
+                        + Files.readString(cli.resolveSibling("keys/lock/LockedJob.java"))
+                        + Files.readString(cli.resolve("process/ChildCommand.java")))
                 .results()
                 .forEach(match -> read.add("RAFTCTL_" + match.group(1)));
         assertThat(read).isNotEmpty().isSubsetOf(RaftctlPage.VARIABLES.keySet());

@@ -3,9 +3,9 @@ package io.raftctl.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.cli.config.ClusterContext;
-import io.raftctl.view.ClusterView;
-import io.raftctl.view.NodeView;
-import io.raftctl.view.Quorum;
+import io.raftctl.cluster.view.ClusterView;
+import io.raftctl.cluster.view.NodeView;
+import io.raftctl.cluster.view.Quorum;
 import io.raftd.protocol.wire.Status;
 import java.nio.file.Path;
 import java.util.List;

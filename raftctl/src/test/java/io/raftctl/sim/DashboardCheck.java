@@ -3,11 +3,11 @@ package io.raftctl.sim;
 import static io.raftd.sim.SimPlan.SECOND;
 import static java.util.Objects.requireNonNull;
 
+import io.raftctl.cluster.diagnosis.Assessment;
+import io.raftctl.cluster.view.ClusterView;
+import io.raftctl.cluster.view.NodeView;
 import io.raftctl.dashboard.OpenDashboard;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.diagnosis.Assessment;
-import io.raftctl.view.ClusterView;
-import io.raftctl.view.NodeView;
 import io.raftd.sim.SeededRandom;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.Simulator;

@@ -4,11 +4,11 @@ import static io.raftd.sim.SimPlan.SECOND;
 import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.ByteString;
-import io.raftctl.cluster.KeyCursor;
-import io.raftctl.cluster.Store;
 import io.raftctl.sim.RestoreModel.Lease;
 import io.raftctl.sim.RestoreModel.State;
 import io.raftctl.sim.RestoreModel.StoredKey;
+import io.raftctl.storage.keys.KeyCursor;
+import io.raftctl.storage.keys.Store;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.ClusterMemory;

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.backup.etcd.SampleDatabase;
 import io.raftctl.cli.Cli;
-import io.raftctl.etcd.SampleDatabase;
 import io.raftctl.sim.RestoreModel.Lease;
 import io.raftctl.sim.RestoreModel.State;
 import io.raftctl.sim.RestoreModel.StoredKey;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
-import io.raftctl.cluster.KeyCursor;
 import io.raftctl.e2e.ProcessCluster;
+import io.raftctl.storage.keys.KeyCursor;
 import io.raftd.client.ClusterClient;
 import io.raftd.protocol.wire.Scan;
 import java.io.IOException;

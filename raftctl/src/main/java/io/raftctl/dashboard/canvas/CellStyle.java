@@ -4,8 +4,7 @@ import com.googlecode.lanterna.SGR;
 import com.googlecode.lanterna.TextCharacter;
 import com.googlecode.lanterna.TextColor;
 import com.googlecode.lanterna.TextColor.ANSI;
-
-import io.raftctl.output.Tone;
+import io.raftctl.cli.output.Tone;
 
 /**
  * The colour and emphasis of text on the dashboard. Styles are named after their meaning. The text

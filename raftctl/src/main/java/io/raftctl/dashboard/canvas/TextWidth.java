@@ -1,7 +1,7 @@
 package io.raftctl.dashboard.canvas;
 
 import com.googlecode.lanterna.TerminalTextUtils;
-import io.raftctl.output.Text;
+import io.raftctl.cli.output.Text;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.raftctl.dashboard.model;
 
-import io.raftctl.output.TextPage;
+import io.raftctl.cli.output.TextPage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

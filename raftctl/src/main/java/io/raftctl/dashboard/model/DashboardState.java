@@ -1,15 +1,15 @@
 package io.raftctl.dashboard.model;
 
-import io.raftctl.events.timeline.CollectedEvents;
-import io.raftctl.events.timeline.ElectionHistory;
-import io.raftctl.events.timeline.HealedSplit;
-import io.raftctl.events.timeline.LeaderChange;
-import io.raftctl.events.timeline.Leadership;
-import io.raftctl.events.timeline.NodeEvent;
-import io.raftctl.events.timeline.Outage;
-import io.raftctl.lock.LockSurvey;
-import io.raftctl.view.ClusterView;
-import io.raftctl.view.NodeView;
+import io.raftctl.cluster.timeline.CollectedEvents;
+import io.raftctl.cluster.timeline.ElectionHistory;
+import io.raftctl.cluster.timeline.HealedSplit;
+import io.raftctl.cluster.timeline.LeaderChange;
+import io.raftctl.cluster.timeline.Leadership;
+import io.raftctl.cluster.timeline.NodeEvent;
+import io.raftctl.cluster.timeline.Outage;
+import io.raftctl.cluster.view.ClusterView;
+import io.raftctl.cluster.view.NodeView;
+import io.raftctl.keys.lock.LockSurvey;
 import io.raftd.names.EventType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.raftctl.dashboard.model;
 
 import com.google.protobuf.ByteString;
-import io.raftctl.kv.Branch;
-import io.raftctl.kv.KeyStory;
+import io.raftctl.keys.kv.Branch;
+import io.raftctl.keys.kv.KeyStory;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

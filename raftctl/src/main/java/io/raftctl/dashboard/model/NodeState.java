@@ -1,8 +1,8 @@
 package io.raftctl.dashboard.model;
 
-import io.raftctl.diagnosis.ZoneReport;
-import io.raftctl.view.ClockOffset;
-import io.raftctl.view.NodeView;
+import io.raftctl.cluster.diagnosis.ZoneReport;
+import io.raftctl.cluster.view.ClockOffset;
+import io.raftctl.cluster.view.NodeView;
 import io.raftd.client.Contact;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Advice;

@@ -1,8 +1,8 @@
 package io.raftctl.dashboard.model;
 
-import io.raftctl.diagnosis.NodeStateText;
-import io.raftctl.view.ClusterView;
-import io.raftctl.view.NodeView;
+import io.raftctl.cluster.diagnosis.NodeStateText;
+import io.raftctl.cluster.view.ClusterView;
+import io.raftctl.cluster.view.NodeView;
 import io.raftd.protocol.wire.CoordinationStatus;
 import io.raftd.protocol.wire.Status;
 import java.util.HashMap;

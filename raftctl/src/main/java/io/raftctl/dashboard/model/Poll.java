@@ -1,12 +1,12 @@
 package io.raftctl.dashboard.model;
 
 import io.raftctl.cluster.TrialRead;
-import io.raftctl.events.timeline.NodeEvent;
-import io.raftctl.lock.LockSurvey;
+import io.raftctl.cluster.timeline.NodeEvent;
+import io.raftctl.cluster.view.ClusterView;
+import io.raftctl.cluster.view.NodeView;
+import io.raftctl.cluster.view.ProbeResult;
+import io.raftctl.keys.lock.LockSurvey;
 import io.raftctl.log.RecentEntries;
-import io.raftctl.view.ClusterView;
-import io.raftctl.view.NodeView;
-import io.raftctl.view.ProbeResult;
 import io.raftd.protocol.wire.Activity;
 import java.util.HashMap;
 import java.util.List;

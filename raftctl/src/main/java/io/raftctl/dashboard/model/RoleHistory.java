@@ -1,8 +1,8 @@
 package io.raftctl.dashboard.model;
 
-import io.raftctl.events.timeline.LeaderChange;
-import io.raftctl.events.timeline.Leadership;
-import io.raftctl.events.timeline.NodeEvent;
+import io.raftctl.cluster.timeline.LeaderChange;
+import io.raftctl.cluster.timeline.Leadership;
+import io.raftctl.cluster.timeline.NodeEvent;
 import io.raftd.names.EventType;
 import io.raftd.protocol.wire.Status;
 import java.util.ArrayList;

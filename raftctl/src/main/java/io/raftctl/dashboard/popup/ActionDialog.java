@@ -2,6 +2,7 @@ package io.raftctl.dashboard.popup;
 
 import com.googlecode.lanterna.input.KeyStroke;
 import com.googlecode.lanterna.input.KeyType;
+import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Glyph;
@@ -9,7 +10,6 @@ import io.raftctl.dashboard.model.Action;
 import io.raftctl.dashboard.model.ActionRunner;
 import io.raftctl.dashboard.model.ActionRunner.Answer;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.view.ClusterView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,11 +1,11 @@
 package io.raftctl.dashboard.popup;
 
+import io.raftctl.cluster.diagnosis.Assessment;
+import io.raftctl.cluster.diagnosis.Cause;
+import io.raftctl.cluster.timeline.LeaderChange;
+import io.raftctl.cluster.view.ClusterView;
+import io.raftctl.cluster.view.NodeView;
 import io.raftctl.dashboard.model.Action;
-import io.raftctl.diagnosis.Assessment;
-import io.raftctl.diagnosis.Cause;
-import io.raftctl.events.timeline.LeaderChange;
-import io.raftctl.view.ClusterView;
-import io.raftctl.view.NodeView;
 import io.raftd.text.Phrases;
 import io.raftd.text.Steps;
 import java.util.ArrayList;

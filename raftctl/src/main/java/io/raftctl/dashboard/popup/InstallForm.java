@@ -1,10 +1,10 @@
 package io.raftctl.dashboard.popup;
 
 import io.raftctl.cluster.TransferWatch;
+import io.raftctl.cluster.timeline.LeaderChange;
+import io.raftctl.cluster.view.ClusterView;
+import io.raftctl.cluster.view.NodeView;
 import io.raftctl.dashboard.model.Action;
-import io.raftctl.events.timeline.LeaderChange;
-import io.raftctl.view.ClusterView;
-import io.raftctl.view.NodeView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

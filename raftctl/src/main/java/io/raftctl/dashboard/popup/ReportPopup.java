@@ -1,10 +1,10 @@
 package io.raftctl.dashboard.popup;
 
 import com.googlecode.lanterna.input.KeyStroke;
+import io.raftctl.cli.output.TextPage;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.dashboard.model.ActionRunner;
-import io.raftctl.output.TextPage;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.raftctl.dashboard.popup;
 
+import io.raftctl.cluster.timeline.LeaderChange;
+import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.dashboard.model.Action;
-import io.raftctl.events.timeline.LeaderChange;
-import io.raftctl.view.ClusterView;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

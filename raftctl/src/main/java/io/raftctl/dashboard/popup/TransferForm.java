@@ -1,12 +1,12 @@
 package io.raftctl.dashboard.popup;
 
+import io.raftctl.cli.output.Text;
+import io.raftctl.cli.output.Tone;
+import io.raftctl.cluster.diagnosis.NodeStateText;
+import io.raftctl.cluster.timeline.LeaderChange;
+import io.raftctl.cluster.view.ClusterView;
+import io.raftctl.cluster.view.NodeView;
 import io.raftctl.dashboard.model.Action;
-import io.raftctl.diagnosis.NodeStateText;
-import io.raftctl.events.timeline.LeaderChange;
-import io.raftctl.output.Text;
-import io.raftctl.output.Tone;
-import io.raftctl.view.ClusterView;
-import io.raftctl.view.NodeView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;

@@ -1,18 +1,18 @@
 package io.raftctl.dashboard.ui;
 
+import io.raftctl.cli.output.ShortText;
+import io.raftctl.cli.output.Text;
+import io.raftctl.cli.output.Tone;
 import io.raftctl.cluster.ClusterSummary;
+import io.raftctl.cluster.diagnosis.Assessment;
+import io.raftctl.cluster.view.Availability;
+import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Glyph;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.diagnosis.Assessment;
-import io.raftctl.output.ShortText;
-import io.raftctl.output.Text;
-import io.raftctl.output.Tone;
-import io.raftctl.view.Availability;
-import io.raftctl.view.ClusterView;
 import io.raftd.text.Phrases;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

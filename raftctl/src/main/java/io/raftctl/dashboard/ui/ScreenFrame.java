@@ -1,12 +1,11 @@
 package io.raftctl.dashboard.ui;
 
+import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.view.Pane;
-import io.raftctl.view.ClusterView;
-
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

@@ -1,5 +1,6 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cluster.timeline.LeaderChange;
 import io.raftctl.dashboard.canvas.BarChart;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
@@ -9,7 +10,6 @@ import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.canvas.TimeAxis;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.PerformanceSample;
-import io.raftctl.events.timeline.LeaderChange;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,8 @@
 package io.raftctl.dashboard.view;
 
-import io.raftctl.clients.ClientRate;
+import io.raftctl.cli.output.Details;
+import io.raftctl.cli.output.ShortText;
+import io.raftctl.cli.output.Text;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Grid;
 import io.raftctl.dashboard.canvas.GridColumn;
@@ -8,9 +10,7 @@ import io.raftctl.dashboard.canvas.Layout;
 import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
-import io.raftctl.output.Details;
-import io.raftctl.output.ShortText;
-import io.raftctl.output.Text;
+import io.raftctl.health.clients.ClientRate;
 import io.raftd.text.Phrases;
 import java.util.Comparator;
 import java.util.List;

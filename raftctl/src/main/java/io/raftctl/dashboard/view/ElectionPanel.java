@@ -1,5 +1,7 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cli.output.ShortText;
+import io.raftctl.cluster.timeline.Campaign;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Glyph;
@@ -7,14 +9,11 @@ import io.raftctl.dashboard.canvas.Layout;
 import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.events.timeline.Campaign;
-import io.raftctl.output.ShortText;
 import io.raftd.names.NodeRole;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Status;
 import io.raftd.quorum.Voters;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,15 +1,15 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cli.output.Details;
+import io.raftctl.cli.output.ShortText;
+import io.raftctl.cli.output.Text;
+import io.raftctl.cluster.timeline.ElectionStep;
+import io.raftctl.cluster.timeline.EventText;
+import io.raftctl.cluster.timeline.LeaderChange;
+import io.raftctl.cluster.timeline.Outage;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.events.timeline.ElectionStep;
-import io.raftctl.events.timeline.EventText;
-import io.raftctl.events.timeline.LeaderChange;
-import io.raftctl.events.timeline.Outage;
-import io.raftctl.output.Details;
-import io.raftctl.output.ShortText;
-import io.raftctl.output.Text;
 import io.raftd.text.NameColumn;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cli.output.Details;
+import io.raftctl.cli.output.Text;
+import io.raftctl.cluster.timeline.EventText;
+import io.raftctl.cluster.timeline.FoldedEvent;
+import io.raftctl.cluster.timeline.HealedSplit;
+import io.raftctl.cluster.timeline.NodeEvent;
 import io.raftctl.dashboard.canvas.CellStyle;
-import io.raftctl.events.timeline.EventText;
-import io.raftctl.events.timeline.FoldedEvent;
-import io.raftctl.events.timeline.HealedSplit;
-import io.raftctl.events.timeline.NodeEvent;
-import io.raftctl.output.Details;
-import io.raftctl.output.Text;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,11 +1,10 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cli.output.ShortText;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.canvas.Layout;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.output.ShortText;
-
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cli.output.Details;
+import io.raftctl.cli.output.Text;
 import io.raftctl.dashboard.model.KeyBrowser;
 import io.raftctl.dashboard.model.KeyReader;
-import io.raftctl.kv.Branch;
-import io.raftctl.kv.KeyStory;
-import io.raftctl.output.Details;
-import io.raftctl.output.Text;
+import io.raftctl.keys.kv.Branch;
+import io.raftctl.keys.kv.KeyStory;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.text.Phrases;
 

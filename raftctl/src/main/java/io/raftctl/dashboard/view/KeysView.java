@@ -1,6 +1,8 @@
 package io.raftctl.dashboard.view;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.cli.output.ShortText;
+import io.raftctl.cli.output.Text;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Grid;
@@ -12,10 +14,8 @@ import io.raftctl.dashboard.canvas.Sparkline;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.KeyBrowser;
 import io.raftctl.dashboard.model.KeyReader;
-import io.raftctl.kv.Branch;
-import io.raftctl.kv.KeyStory;
-import io.raftctl.output.ShortText;
-import io.raftctl.output.Text;
+import io.raftctl.keys.kv.Branch;
+import io.raftctl.keys.kv.KeyStory;
 import io.raftd.text.Phrases;
 import java.util.Comparator;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cluster.timeline.LeaderChange;
+import io.raftctl.cluster.timeline.Outage;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Glyph;
@@ -11,9 +13,6 @@ import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.dashboard.model.Role;
 import io.raftctl.dashboard.model.RoleHistory;
-import io.raftctl.events.timeline.LeaderChange;
-import io.raftctl.events.timeline.Outage;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

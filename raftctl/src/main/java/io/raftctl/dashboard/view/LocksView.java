@@ -1,5 +1,8 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cli.output.Details;
+import io.raftctl.cli.output.ShortText;
+import io.raftctl.cli.output.Text;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Glyph;
@@ -9,14 +12,10 @@ import io.raftctl.dashboard.canvas.Layout;
 import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.lock.LockOwner;
-import io.raftctl.lock.LockQueue;
-import io.raftctl.lock.LockSurvey;
-import io.raftctl.output.Details;
-import io.raftctl.output.ShortText;
-import io.raftctl.output.Text;
+import io.raftctl.keys.lock.LockOwner;
+import io.raftctl.keys.lock.LockQueue;
+import io.raftctl.keys.lock.LockSurvey;
 import io.raftd.text.ShellWord;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

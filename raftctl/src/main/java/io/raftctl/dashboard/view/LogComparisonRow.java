@@ -1,5 +1,7 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cli.output.Details;
+import io.raftctl.cli.output.Text;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.FetchedLog;
@@ -7,8 +9,6 @@ import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.log.EntryValues;
 import io.raftctl.log.LeaseMaintenance;
 import io.raftctl.log.RecentEntries;
-import io.raftctl.output.Details;
-import io.raftctl.output.Text;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cluster.view.NodeView;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.FetchedLog;
 import io.raftctl.log.RecentEntries;
-import io.raftctl.view.NodeView;
 import io.raftd.protocol.wire.Status;
 import java.util.HashMap;
 import java.util.List;

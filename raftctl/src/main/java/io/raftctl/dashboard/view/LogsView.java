@@ -1,5 +1,7 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cli.output.ShortText;
+import io.raftctl.cli.output.Text;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Glyph;
@@ -11,10 +13,7 @@ import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.view.LogComparisonRow.Kind;
 import io.raftctl.dashboard.view.LogComparisonRow.NodeEntry;
-import io.raftctl.output.ShortText;
-import io.raftctl.output.Text;
 import io.raftd.protocol.wire.Status;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -1,6 +1,10 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cli.output.ShortText;
 import io.raftctl.cluster.ClusterSummary;
+import io.raftctl.cluster.view.NodeView.Membership;
+import io.raftctl.cluster.view.NodeView.Progress;
+import io.raftctl.cluster.view.Quorum;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Glyph;
@@ -10,13 +14,8 @@ import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
-import io.raftctl.output.ShortText;
-import io.raftctl.view.NodeView.Membership;
-import io.raftctl.view.NodeView.Progress;
-import io.raftctl.view.Quorum;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cli.output.Details;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Glyph;
@@ -8,8 +9,6 @@ import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.output.Details;
-
 import java.util.List;
 
 /**

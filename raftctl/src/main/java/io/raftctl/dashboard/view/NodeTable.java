@@ -1,6 +1,9 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cli.output.ShortText;
 import io.raftctl.cluster.LastBackup;
+import io.raftctl.cluster.diagnosis.Split;
+import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Grid;
@@ -9,13 +12,9 @@ import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Sparkline;
 import io.raftctl.dashboard.canvas.TimeAxis;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.diagnosis.Split;
-import io.raftctl.output.ShortText;
-import io.raftctl.view.ClusterView;
 import io.raftd.protocol.status.StateSize;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,5 +1,10 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cluster.diagnosis.JoinerView;
+import io.raftctl.cluster.diagnosis.ZoneReport;
+import io.raftctl.cluster.timeline.HealedSplit;
+import io.raftctl.cluster.view.ClusterView;
+import io.raftctl.cluster.view.NodeView;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Layout;
@@ -8,13 +13,7 @@ import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.canvas.Sparkline;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
-import io.raftctl.diagnosis.JoinerView;
-import io.raftctl.diagnosis.ZoneReport;
-import io.raftctl.events.timeline.HealedSplit;
-import io.raftctl.view.ClusterView;
-import io.raftctl.view.NodeView;
 import io.raftd.protocol.wire.Status;
-
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

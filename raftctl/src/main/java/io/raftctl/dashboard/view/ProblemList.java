@@ -1,15 +1,15 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cluster.diagnosis.Assessment;
+import io.raftctl.cluster.diagnosis.Cause;
+import io.raftctl.cluster.view.ClusterView;
+import io.raftctl.cluster.view.NodeView;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Glyph;
 import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.diagnosis.Assessment;
-import io.raftctl.diagnosis.Cause;
-import io.raftctl.view.ClusterView;
-import io.raftctl.view.NodeView;
 import io.raftd.text.Steps;
 import java.util.List;
 import java.util.Objects;

@@ -1,16 +1,15 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cli.output.ShortText;
+import io.raftctl.cluster.timeline.EventText;
+import io.raftctl.cluster.timeline.LeaderChange;
+import io.raftctl.cluster.timeline.NodeEvent;
+import io.raftctl.cluster.timeline.Outage;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.events.timeline.EventText;
-import io.raftctl.events.timeline.LeaderChange;
-import io.raftctl.events.timeline.NodeEvent;
-import io.raftctl.events.timeline.Outage;
-import io.raftctl.output.ShortText;
 import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

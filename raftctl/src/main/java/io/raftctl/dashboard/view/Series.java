@@ -1,10 +1,10 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cli.output.ShortText;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.PerformanceSample;
 import io.raftctl.dashboard.model.PerformanceSample.Speed;
-import io.raftctl.output.ShortText;
 import io.raftd.text.Phrases;
 import java.util.List;
 import java.util.Locale;

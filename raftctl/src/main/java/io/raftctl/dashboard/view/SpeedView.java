@@ -1,5 +1,6 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cli.output.ShortText;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.GridColumn;
@@ -8,8 +9,6 @@ import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.canvas.Sparkline;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.output.ShortText;
-
 import java.util.Comparator;
 import java.util.List;
 

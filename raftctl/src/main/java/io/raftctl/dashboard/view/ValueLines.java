@@ -1,7 +1,7 @@
 package io.raftctl.dashboard.view;
 
 import com.google.protobuf.ByteString;
-import io.raftctl.output.Text;
+import io.raftctl.cli.output.Text;
 import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.HexFormat;

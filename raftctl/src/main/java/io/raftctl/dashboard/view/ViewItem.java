@@ -1,7 +1,6 @@
 package io.raftctl.dashboard.view;
 
-import io.raftctl.output.Details;
-
+import io.raftctl.cli.output.Details;
 import org.jspecify.annotations.Nullable;
 
 /** A selectable item in a dashboard view, such as a node, an event or a log entry. */

@@ -2,12 +2,12 @@ package io.raftctl.dashboard.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.events.timeline.NodeEvent;
-import io.raftctl.lock.LockSurvey;
+import io.raftctl.cluster.timeline.NodeEvent;
+import io.raftctl.cluster.view.ClockOffset;
+import io.raftctl.cluster.view.ClusterView;
+import io.raftctl.cluster.view.ProbeResult;
+import io.raftctl.keys.lock.LockSurvey;
 import io.raftctl.log.RecentEntries;
-import io.raftctl.view.ClockOffset;
-import io.raftctl.view.ClusterView;
-import io.raftctl.view.ProbeResult;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Status;

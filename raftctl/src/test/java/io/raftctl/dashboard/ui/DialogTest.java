@@ -3,13 +3,13 @@ package io.raftctl.dashboard.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.googlecode.lanterna.input.KeyType;
+import io.raftctl.cli.output.TextPage;
+import io.raftctl.cli.output.Tone;
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.dashboard.model.ActionRunner.Answer;
 import io.raftctl.dashboard.model.ActionRunner.Problem;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.UiEvent;
-import io.raftctl.output.TextPage;
-import io.raftctl.output.Tone;
 import io.raftd.protocol.Uuids;
 import java.util.List;
 import java.util.Map;

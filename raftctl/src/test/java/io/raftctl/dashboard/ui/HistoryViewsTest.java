@@ -7,7 +7,7 @@ import com.googlecode.lanterna.input.KeyType;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
-import io.raftctl.lock.LockSurvey;
+import io.raftctl.keys.lock.LockSurvey;
 import io.raftctl.log.EntryValues;
 import io.raftctl.log.RecentEntries;
 import java.util.List;

@@ -2,14 +2,14 @@ package io.raftctl.dashboard.ui;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cluster.TrialRead;
+import io.raftctl.cluster.timeline.NodeEvent;
+import io.raftctl.cluster.view.ClockOffset;
+import io.raftctl.cluster.view.ProbeResult;
 import io.raftctl.dashboard.RecordedStatus;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
-import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.log.EntryValues;
 import io.raftctl.log.RecentEntries;
-import io.raftctl.view.ClockOffset;
-import io.raftctl.view.ProbeResult;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.PeerStatus;

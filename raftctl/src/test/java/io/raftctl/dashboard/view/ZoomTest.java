@@ -2,9 +2,9 @@ package io.raftctl.dashboard.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftctl.cluster.timeline.ElectionHistory;
+import io.raftctl.cluster.timeline.Outage;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.events.timeline.ElectionHistory;
-import io.raftctl.events.timeline.Outage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

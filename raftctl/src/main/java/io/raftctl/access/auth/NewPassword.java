@@ -1,0 +1,77 @@
+package io.raftctl.access.auth;
+
+import io.raftctl.cli.Console;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Flag;
+import io.raftctl.cli.Option;
+import io.raftctl.cli.PasswordInput;
+import io.raftctl.cli.Syntax;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+
+/** The options from which {@code user add} and {@code user passwd} get the password to set. */
+final class NewPassword {
+    private static final String VARIABLE = "RAFTCTL_NEW_PASSWORD";
+
+    /** The limit of bcrypt. */
+    private static final int MAX_BYTES = 72;
+
+    private final Option<Path> file;
+    private final Flag none;
+
+    NewPassword(Syntax syntax) {
+        file = syntax.path("--new-password-file FILE", """
+                the password to set, or - for stdin; the default is %s, or else a prompt
+                """.formatted(VARIABLE));
+        none = syntax.flag("--no-password", """
+                the user logs in only with a certificate that has its name
+                """);
+    }
+
+    /** Returns whether an option says where the password comes from. */
+    boolean isChosen() {
+        return none.isSet() || file.get() != null;
+    }
+
+    boolean isNone() {
+        if (none.isSet() && file.get() != null) {
+            throw Failure.usage("--no-password cannot be used with --new-password-file")
+                    .withNext("omit one of them");
+        }
+        return none.isSet();
+    }
+
+    /** Returns the password, which is empty with {@code --no-password}. */
+    String read(Console console, String user) {
+        if (isNone()) {
+            return "";
+        }
+        String variable = console.environment().getOrDefault(VARIABLE, "");
+        return checked(
+                file.get() != null
+                        ? PasswordInput.read(console, file.get())
+                        : variable.isEmpty() ? askTwice(console, user) : variable);
+    }
+
+    private static String askTwice(Console console, String user) {
+        String typed = PasswordInput.ask(console, "New password of " + user + ": ");
+        if (typed == null) {
+            throw Failure.usage("no terminal to ask for the new password")
+                    .withNext("add --new-password-file FILE (- for stdin), or set " + VARIABLE);
+        }
+        if (!checked(typed).equals(PasswordInput.ask(console, "Type it again: "))) {
+            throw Failure.usage("the two passwords differ").unchanged().withNext("run again");
+        }
+        return typed;
+    }
+
+    static String checked(String password) {
+        int bytes = password.getBytes(StandardCharsets.UTF_8).length;
+        if (bytes == 0 || bytes > MAX_BYTES) {
+            throw Failure.usage("the new password has " + bytes + " bytes")
+                    .unchanged()
+                    .withNext("use 1 to " + MAX_BYTES + " bytes, or --no-password");
+        }
+        return password;
+    }
+}

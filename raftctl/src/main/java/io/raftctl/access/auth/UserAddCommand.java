@@ -1,0 +1,61 @@
+package io.raftctl.access.auth;
+
+import io.raftctl.cli.Effect;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.TypedPasswords;
+import io.raftctl.cli.Value;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.AccountList;
+import io.raftd.protocol.wire.AuthChange;
+import io.raftd.protocol.wire.AuthChange.Action;
+import io.raftd.text.Step;
+
+/** {@code raftctl user add} adds a user without any role. */
+final class UserAddCommand extends ChangeVerb {
+    private final Value<String> word = syntax.text("USER", "the user's name").required();
+    private final NewPassword password = new NewPassword(syntax);
+
+    UserAddCommand() {
+        super(Effect.ADJUSTS_CLUSTER, """
+                Add a user
+                It has no right to any key until you grant it a role. As in etcdctl, USER may be
+                NAME:PASSWORD, which others can see in the list of processes.
+                $ raftctl user add app
+                $ raftctl user add app --new-password-file app.txt
+                $ raftctl user add web --no-password
+                """);
+    }
+
+    @Override
+    Plan plan(ListedAccounts now) {
+        String user = ListedAccounts.name(TypedPasswords.name(word.get()));
+        if (password.isChosen() && !user.equals(word.get())) {
+            throw Failure.usage("a password follows '" + user + ":', but an option sets it too")
+                    .withNext("give only one of them");
+        }
+        AccountList.User existing = now.findUser(user).orElse(null);
+        if (existing == null) {
+            return Plan.of(
+                    "add the user " + user,
+                    "Added the user " + user,
+                    change(Action.ADD_USER).setUser(user));
+        }
+        if (password.isNone() && !existing.getHasPassword()) {
+            return Plan.NOTHING;
+        }
+        throw new Failure(ErrorCode.COMPARE_FAILED, "the user '" + user + "' exists already")
+                .unchanged()
+                .withNext(Step.of("to change its password:").command("user", "passwd", user));
+    }
+
+    @Override
+    AuthChange complete(AuthChange planned) {
+        String inline = TypedPasswords.password(word.get());
+        return planned.toBuilder()
+                .setPassword(
+                        inline == null
+                                ? password.read(globals().console(), planned.getUser())
+                                : NewPassword.checked(inline))
+                .build();
+    }
+}

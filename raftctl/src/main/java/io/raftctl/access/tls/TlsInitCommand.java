@@ -1,0 +1,63 @@
+package io.raftctl.access.tls;
+
+import io.raftctl.cli.Effect;
+import io.raftctl.cli.Value;
+import io.raftd.protocol.Endpoint;
+import io.raftd.text.Phrases;
+import io.raftd.text.ShellWord;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** {@code raftctl tls init}: creates a CA and the first certificates of a cluster. */
+final class TlsInitCommand extends IssuingVerb {
+    private final Value<List<String>> listed = syntax.text(
+                    "ID=HOST:PORT,...", "the nodes, as in raftd --bootstrap")
+            .oneOrMore();
+    private final Value<List<String>> sans = ExtraHosts.declare(syntax, """
+            further names or IP addresses at which clients reach the nodes, such as that of a load
+            balancer
+            """);
+
+    TlsInitCommand() {
+        super(Effect.ADJUSTS_LOCAL, "the directory to create", """
+                Create a CA and the certificates of a cluster
+                Writes one directory for each node, and DIR/admin for the first
+                administrator. Prints the commands that copy the files, and the next steps for a new
+                cluster and for one that is already running. Works offline.
+                $ raftctl tls init pki n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001
+                $ raftctl tls init pki n1=db1:7001,n2=db2:7001,n3=db3:7001 --san db.example.com
+                """);
+    }
+
+    @Override
+    IssueReport run(CaDirectory ca) throws IOException {
+        Map<String, Endpoint> nodes = NodeAddresses.parse(String.join(" ", listed.get()));
+        List<String> extraHosts = ExtraHosts.parse(sans.get());
+        ca.create(nodes, extraHosts);
+        List<String> next = new ArrayList<>();
+        String seeds = "--bootstrap " + NodeAddresses.format(nodes, ",");
+        for (String id : nodes.keySet()) {
+            next.addAll(IssueReport.copyCommands(ca.holder(id), id, nodes));
+        }
+        next.add("# If the cluster is already running, restart one node at a time with");
+        next.add("# --tls DIR --accept-plain. Once every client has a certificate,");
+        next.add("# restart them again without --accept-plain.");
+        next.add("# Only if the cluster is new, start its nodes:");
+        for (String id : nodes.keySet()) {
+            next.add(IssueReport.startCommand(ca.holder(id), id, nodes, seeds));
+        }
+        next.add("# In both cases:");
+        next.add("export RAFTCTL_TLS="
+                + ShellWord.of(ca.holder(CaDirectory.ADMIN).toAbsolutePath()));
+        next.add("export RAFTCTL_ENDPOINTS=" + NodeAddresses.endpoints(nodes));
+        next.add("raftctl status");
+        return new IssueReport(
+                "Created certificates for " + Phrases.and(ca.holders())
+                        + ExtraHosts.mention(extraHosts) + "; keep " + ca.path().resolve("ca.key")
+                        + " off the nodes",
+                ca.holders().stream().map(ca::holder).toList(),
+                next);
+    }
+}

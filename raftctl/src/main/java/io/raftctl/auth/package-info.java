@@ -1,5 +1,0 @@
-/** The verbs {@code user}, {@code role} and {@code auth}, which have the words of etcdctl. */
-@NullMarked
-package io.raftctl.auth;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** {@code raftctl clients}, and the rates of clients that the dashboard shows too. */
-@NullMarked
-package io.raftctl.clients;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The commands {@code raftctl events} and {@code raftctl elections}, and the code that reads the
- * nodes' event journals over the network or from disk.
- */
-@NullMarked
-package io.raftctl.events;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The {@code raftctl kv} verbs, which read and write keys. */
-@NullMarked
-package io.raftctl.kv;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The verbs of {@code raftctl leader}, which show and move the leadership. */
-@NullMarked
-package io.raftctl.leader;
-
-import org.jspecify.annotations.NullMarked;

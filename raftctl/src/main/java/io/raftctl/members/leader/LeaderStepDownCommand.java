@@ -1,0 +1,26 @@
+package io.raftctl.members.leader;
+
+import io.raftctl.cli.Effect;
+import io.raftctl.cli.Flag;
+import io.raftctl.cli.SharedOptions;
+import io.raftctl.cli.Verb;
+
+/** {@code raftctl leader step-down} transfers leadership to the best follower. */
+final class LeaderStepDownCommand extends Verb {
+    private final Flag dryRun = SharedOptions.dryRun(syntax);
+
+    LeaderStepDownCommand() {
+        super(Effect.ADJUSTS_CLUSTER, """
+                Hand leadership to the best follower
+                That is the up-to-date follower with the highest --leader-priority, or else the one
+                with the most entries. Prints the id of the new leader.
+                $ raftctl leader step-down
+                $ raftctl leader step-down --dry-run
+                """);
+    }
+
+    @Override
+    protected void run() {
+        new LeadershipTransfer(globals(), dryRun.isSet()).to(null);
+    }
+}

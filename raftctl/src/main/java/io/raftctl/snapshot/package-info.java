@@ -1,5 +1,0 @@
-/** {@code raftctl snapshot}: manages snapshots on nodes, and saves and restores backup files. */
-@NullMarked
-package io.raftctl.snapshot;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The commands {@code status}, {@code health} and {@code wait}. */
-@NullMarked
-package io.raftctl.status;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** {@code raftctl tls}: issues, renews and shows the certificates of a cluster. */
-@NullMarked
-package io.raftctl.tls;
-
-import org.jspecify.annotations.NullMarked;

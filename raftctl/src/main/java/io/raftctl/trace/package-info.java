@@ -1,5 +1,0 @@
-/** The command {@code raftctl trace}, which shows how long each step of a write took. */
-@NullMarked
-package io.raftctl.trace;
-
-import org.jspecify.annotations.NullMarked;

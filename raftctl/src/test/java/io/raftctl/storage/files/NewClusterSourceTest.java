@@ -1,0 +1,46 @@
+package io.raftctl.storage.files;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NewClusterSourceTest {
+    @TempDir
+    private Path dir;
+
+    private static byte[] snapshot(int entries) {
+        return SampleSnapshot.of(new SampleLog(new UUID(3, 3)).fill(entries, 20_000))
+                .bytes();
+    }
+
+    @Test
+    void fileThatChangesAfterItsVerificationCreatesNoCluster() throws IOException {
+        byte[] verified = snapshot(60);
+        byte[] flipped = verified.clone();
+        flipped[flipped.length / 2] ^= 1;
+        byte[] cut = Arrays.copyOf(verified, verified.length - 1);
+        Path path = dir.resolve("backup.snap");
+        Path data = dir.resolve("data");
+        for (byte[] changed : List.of(flipped, cut, snapshot(30), snapshot(61))) {
+            Files.write(path, verified);
+            try (RewindableFile file =
+                    RewindableFile.open(new InputFile(path, InputStream.nullInputStream()), dir)) {
+                NewClusterSource source = new NewClusterSource(file, 0);
+                Files.write(path, changed);
+                assertThatThrownBy(() -> NewCluster.create(
+                                source, StartRevision.MARGIN, data, "n9", "127.0.0.1:7009"))
+                        .hasMessageContaining("changed during the restore");
+            }
+            assertThat(data).doesNotExist();
+        }
+    }
+}
