@@ -39,8 +39,20 @@ _raftctl_takes() {
     'log show:--to') values='' ;;
     'log show:--last') values='' ;;
     'log show:--since') values='' ;;
+    'log show:--until') values='' ;;
+    'log show:--type') values='election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_installed restored storage_fault storage_recovered slow_write fault_injected access access_dropped quorum_changed paused clock_jumped autopilot requested' ;;
     'log show:--prefix') values='' ;;
     'log show:--by') values='' ;;
+    'log tail:--node') values='@members' ;;
+    'log tail:--data-dir') values='@directories' ;;
+    'log tail:--from') values='' ;;
+    'log tail:--to') values='' ;;
+    'log tail:--last') values='' ;;
+    'log tail:--since') values='' ;;
+    'log tail:--until') values='' ;;
+    'log tail:--type') values='election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_installed restored storage_fault storage_recovered slow_write fault_injected access access_dropped quorum_changed paused clock_jumped autopilot requested' ;;
+    'log tail:--prefix') values='' ;;
+    'log tail:--by') values='' ;;
     'log stats:--node') values='@members' ;;
     'log stats:--data-dir') values='@directories' ;;
     'log compare:--data-dir') values='@directories' ;;
@@ -136,7 +148,7 @@ _raftctl_takes() {
     'events:--last') values='' ;;
     'events:--since') values='' ;;
     'events:--until') values='' ;;
-    'events:--type') values='election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_installed restored storage_fault storage_recovered slow_write fault_injected access access_dropped quorum_changed paused clock_jumped autopilot' ;;
+    'events:--type') values='election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_installed restored storage_fault storage_recovered slow_write fault_injected access access_dropped quorum_changed paused clock_jumped autopilot requested' ;;
     'trace put:--file') values='@files' ;;
     'trace put:--wait') values='' ;;
     'wait:--node') values='@members' ;;
@@ -298,10 +310,14 @@ _raftctl_place() {
         options+=' --since --until --data-dir'
         ;;
     'log')
-        verbs='show stats compare verify repair rebuild'
+        verbs='show tail stats compare verify repair rebuild'
         ;;
     'log show')
-        options+=' --node --data-dir --from --to --last --since --prefix --by --values --follow'
+        options+=' --node --data-dir --from --to --last --since --until --type --prefix --by --values --follow'
+        arguments=('@members')
+        ;;
+    'log tail')
+        options+=' --node --data-dir --from --to --last --since --until --type --prefix --by --values --follow'
         arguments=('@members')
         ;;
     'log stats')
@@ -756,7 +772,7 @@ _raftctl_place() {
         verbs='history watch'
         ;;
     'help log')
-        verbs='show stats compare verify repair rebuild'
+        verbs='show tail stats compare verify repair rebuild'
         ;;
     'help kv')
         verbs='put get del cas scan du incr txn watch history compact export import'

@@ -43,6 +43,7 @@ public enum EventType implements Named {
     PAUSED,
     CLOCK_JUMPED,
     AUTOPILOT,
+    REQUESTED,
     UNKNOWN;
 
     /** Returns whether such an event is part of an election, or can cause one. */

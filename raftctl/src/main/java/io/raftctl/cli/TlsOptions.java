@@ -6,6 +6,8 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsFiles;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class TlsOptions {
     /** The value of {@code --tls} that selects plain connections. */
     public static final String OFF = "off";
+
+    private static final int PEM_BYTES = 64 << 10;
 
     private final Console console;
     private final Invocation invocation;
@@ -101,7 +105,7 @@ public final class TlsOptions {
     public @Nullable String takeStoreKey() {
         if (key.get() == null
                 || certificate.get() != null
-                || Files.isRegularFile(key.get())
+                || holdsPem(key.get())
                 || key.get().toString().matches(".*\\.(key|pem)|/dev/.*")) {
             return null;
         }
@@ -114,6 +118,19 @@ public final class TlsOptions {
             }
         }
         return null;
+    }
+
+    /** A file that cannot be read may be a private key. */
+    private static boolean holdsPem(Path file) {
+        if (!Files.isRegularFile(file)) {
+            return false;
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(PEM_BYTES), StandardCharsets.ISO_8859_1)
+                    .contains("-----BEGIN ");
+        } catch (IOException unreadable) {
+            return true;
+        }
     }
 
     private boolean isOnCommandLine() {

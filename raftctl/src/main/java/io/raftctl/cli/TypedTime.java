@@ -7,24 +7,39 @@ import io.raftd.units.Times;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The value of an option that names a moment in the past, such as {@code --since 15m}. */
 public final class TypedTime {
     private final String option;
     private final String text;
+    private final BiFunction<String, Instant, Instant> parser;
 
     /** Throws InvalidInputException if the text is no time. */
     public TypedTime(String option, String text) {
+        this(option, text, Times::parseStart);
+    }
+
+    private TypedTime(String option, String text, BiFunction<String, Instant, Instant> parser) {
         this.option = option;
         this.text = text;
+        this.parser = parser;
         timeMs(System.currentTimeMillis());
+    }
+
+    /** Returns the end of a range, which may take its day from the {@code start}. */
+    public static TypedTime end(String option, String text, @Nullable TypedTime start) {
+        return new TypedTime(
+                option,
+                text,
+                start == null ? Times::parse : (end, now) -> Times.parseEnd(end, start.text, now));
     }
 
     /** Returns the moment that the text means when it is {@code nowMs}. */
     public long timeMs(long nowMs) {
         try {
-            return Times.parseStart(text, Instant.ofEpochMilli(nowMs)).toEpochMilli();
+            return parser.apply(text, Instant.ofEpochMilli(nowMs)).toEpochMilli();
         } catch (InvalidInputException e) {
             throw e.at(option);
         }

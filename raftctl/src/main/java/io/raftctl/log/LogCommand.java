@@ -26,6 +26,7 @@ public final class LogCommand extends VerbGroup {
     @Override
     protected @Nullable Verb find(NameMatcher name) {
         if (name.is("show")) return new LogShowCommand();
+        if (name.is("tail")) return new LogTailCommand();
         if (name.is("stats")) return new LogStatsCommand();
         if (name.is("compare")) return new LogCompareCommand();
         if (name.is("verify")) return new LogVerifyCommand();

@@ -35,34 +35,22 @@ record LogRow(LogEntry entry, @Nullable Boolean committed, long count) {
         return new LogRow(entry, committed, count + 1);
     }
 
-    /**
-     * Returns the layout of the list.
-     *
-     * @param search whether the user searches, and so wants to see the time
-     * @param values whether to show each operation with its value
-     */
-    static Listing.Shape<LogRow> shape(boolean search, boolean values) {
+    /** Returns the layout of the list. With {@code values}, it shows each operation's value. */
+    static Listing.Shape<LogRow> shape(boolean values) {
         List<Column<LogRow>> columns = new ArrayList<>();
         columns.add(Column.of("INDEX", row -> row.entry.index()));
-        if (search) {
-            columns.add(Column.of("TIME", LogRow::time));
-        }
+        columns.add(Column.of("TIME", LogRow::time));
         columns.add(Column.of("TERM", row -> row.entry.term()));
         columns.add(Column.of("LEADER", row -> row.entry.leader()));
         columns.add(Column.wide("TYPE", row -> row.entry.type()));
         columns.add(Column.wide("SIZE", LogRow::size));
-        if (search) {
-            columns.add(Column.wide("COMMITTED", LogRow::committedText));
-        } else {
-            columns.add(Column.of("COMMITTED", LogRow::committedText));
-            columns.add(Column.wide("TIME", LogRow::time));
-        }
+        columns.add(Column.wide("COMMITTED", LogRow::committedText));
         columns.add(
                 Column.of("BY", row -> row.entry.by() == null ? null : printable(row.entry.by())));
         if (values) {
-            columns.add(Column.of("WHAT", LogRow::withValues));
+            columns.add(Column.of("WHAT", row -> row.doubt() + row.withValues()));
         } else {
-            columns.add(Column.narrow("WHAT", LogRow::description));
+            columns.add(Column.narrow("WHAT", row -> row.doubt() + row.description()));
             columns.add(Column.wide("WHAT", LogRow::withAddresses));
         }
         return new Listing.Shape<>("entries", columns, (json, row) -> row.json(json, values));
@@ -82,6 +70,10 @@ record LogRow(LogEntry entry, @Nullable Boolean committed, long count) {
 
     private @Nullable String committedText() {
         return committed == null ? null : committed ? "yes" : "no";
+    }
+
+    private String doubt() {
+        return Boolean.FALSE.equals(committed) ? "(not committed) " : "";
     }
 
     private String description() {
@@ -125,7 +117,8 @@ record LogRow(LogEntry entry, @Nullable Boolean committed, long count) {
                 .put("session", entry.write() == null ? null : entry.write().session())
                 .array("operations", operations(), (each, op) -> json(each, op, values))
                 .put("leader", entry.leader())
-                .put("description", entry.description());
+                .put("description", entry.description())
+                .put("cause", entry.cause());
     }
 
     private static void json(Json json, Operation op, boolean values) {

@@ -11,6 +11,8 @@ import io.raftctl.cli.Verb;
 import io.raftctl.cli.output.Listing;
 import io.raftctl.cli.output.OutputFormat;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.storage.entries.Circumstances;
+import io.raftctl.storage.entries.EntryKind;
 import io.raftctl.storage.entries.LogDecoder;
 import io.raftctl.storage.entries.LogEntry;
 import io.raftctl.storage.entries.LogTimes;
@@ -42,7 +44,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl log show}: lists the log entries of a running or stopped node. */
-final class LogShowCommand extends Verb {
+sealed class LogShowCommand extends Verb permits LogTailCommand {
     private static final int BATCH = 500;
 
     /** How far back {@code --last} looks for rows, when runs of renewals are folded. */
@@ -57,9 +59,16 @@ final class LogShowCommand extends Verb {
     private final Option<String> sinceText = syntax.text("--since TIME", """
             start at this time (UTC), such as 10:41, or 15m for 15 minutes ago
             """);
+    private final Option<String> untilText = syntax.text("--until TIME", "end at this time");
+    private final Value<List<EntryKind>> types = syntax.option(
+                    "--type TYPE,...", EntryKind.class, """
+            show only writes, members or elections (default: all, or writes with --prefix)
+            """)
+            .commaSeparated()
+            .repeatable();
     private final Option<String> prefix = syntax.text("--prefix PREFIX", """
-            show only the entries that may change a key with this prefix; the end of a lease does
-            not count. --key PREFIX works too, unless PREFIX is a file
+            show only the writes that may change a key with this prefix, and the ends of leases that
+            have deleted one. --key PREFIX works too
             """).narrowing();
     private final Value<List<String>> by =
             syntax.text("--by NAME", """
@@ -71,29 +80,42 @@ final class LogShowCommand extends Verb {
             SharedOptions.follow(syntax, "keep printing entries as they are committed");
 
     private @Nullable TypedTime since;
+    private @Nullable TypedTime until;
+    private Circumstances circumstances = Circumstances.UNKNOWN;
     private boolean saidThatCallersLack;
 
     LogShowCommand() {
-        super(Effect.READS_CLUSTER, """
+        this("""
                 List the entries of a log
                 The oldest entry comes first. The column WHAT says what each entry changes, and
-                LEADER who led its term. On a terminal, long writes are cut to fit. Runs of lease
-                renewals take one line. -o wide cuts and folds nothing, and adds the type, size and
-                time of each entry.
+                LEADER who led its term. The first entry of a term says why the leader changed. On a
+                terminal, long writes are cut to fit. Runs of lease renewals take one line. -o wide
+                cuts and folds nothing, and adds the type and size of each entry, and whether it is
+                committed. A stopped node does not know that.
                 The column BY names the caller: its user, the name in its certificate, or the
                 address from which it connected.
-                For a stopped node, the column COMMITTED shows '-', which means unknown.
-                --from, --to, --since, --prefix and --by also search the entries that nodes keep
-                because of raftd's --keep-log. Unless you name a node, they come from whichever node
-                still has them.
-                --since goes by the leader's clock. If that clock was changed, the list starts at
-                the earliest entry that may be meant.
+                --from, --to and the searches also cover the entries that nodes keep because of
+                raftd's --keep-log. Unless you name a node, they come from whichever node still has
+                them.
+                --since and --until go by the leader's clock. If that clock was changed, the list
+                has all entries that may be meant.
                 $ raftctl log show --last 10
                 $ raftctl log show --since 15m --prefix app/
+                $ raftctl log show --since 1d --type members,elections
                 $ raftctl log show --from 100 --to 200 -o jsonl
                 $ raftctl log show --node n2 --follow
                 $ raftctl log show --data-dir /var/lib/raftd
                 """);
+    }
+
+    LogShowCommand(String help) {
+        super(Effect.READS_CLUSTER, help);
+    }
+
+    /** Returns how many entries to show if the options name no range, or null for all. */
+    @Nullable
+    Integer usualCount() {
+        return null;
     }
 
     @Override
@@ -123,6 +145,8 @@ final class LogShowCommand extends Verb {
         if (number != null) {
             from.set(number);
             to.set(follow.isSet() ? null : number);
+        } else if (sinceText.get() == null) {
+            last.inherit(usualCount());
         }
     }
 
@@ -143,11 +167,13 @@ final class LogShowCommand extends Verb {
             throw Failure.usage("--last cannot be used with --from or --to")
                     .withNext("omit --last");
         }
-        if (follow.isSet() && (to.get() != null || source.directory() != null)) {
-            throw Failure.usage("--follow cannot be used with --to or --data-dir")
+        if (follow.isSet()
+                && (to.get() != null || untilText.get() != null || source.directory() != null)) {
+            throw Failure.usage("--follow cannot be used with --to, --until or --data-dir")
                     .withNext("omit --follow");
         }
         since = sinceText.get() == null ? null : new TypedTime("--since", sinceText.get());
+        until = untilText.get() == null ? null : TypedTime.end("--until", untilText.get(), since);
         if (follow.isSet() && globals().format() == OutputFormat.JSON) {
             throw Failure.usage("--follow cannot be used with -o json").withNext("-o jsonl");
         }
@@ -171,12 +197,16 @@ final class LogShowCommand extends Verb {
     }
 
     private boolean isFiltered() {
-        return prefix.get() != null || !by.get().isEmpty();
+        return prefix.get() != null
+                || !by.get().isEmpty()
+                || !types.get().isEmpty()
+                || until != null;
     }
 
     private void showStopped(Path directory) {
         Scope scope = looksBack() ? Scope.ARCHIVE : Scope.LOG;
         try (DirectoryLog log = DirectoryLog.open(directory, globals().progress(), scope)) {
+            circumstances = LogCircumstances.ofStopped(directory);
             Rows rows = new Rows(last.get());
             long first = list(log, begin(), end(), System::currentTimeMillis, rows);
             finish(rows, first, log.contents().node(), log.oldestFound());
@@ -190,12 +220,17 @@ final class LogShowCommand extends Verb {
                 node,
                 stats.getFirstIndex(),
                 follow.isSet() ? stats.getCommitIndex() : stats.getLastIndex(),
-                since != null || looksBack() && begin() < stats.getFirstIndex()
+                since != null || until != null || looksBack() && begin() < stats.getFirstIndex()
                         ? source.withOlderEntries(globals(), probe)
                         : null);
         String furthest = log.node();
-        Rows rows = new Rows(isFiltered() || folds() ? last.get() : null).of(node, stats);
         Status status = node.status();
+        circumstances = LogCircumstances.ofRunning(
+                probe.client(),
+                keyPrefix(),
+                stats.getCommitIndex(),
+                !status.getLeader().isEmpty());
+        Rows rows = new Rows(isFiltered() || folds() ? last.get() : null).of(node, stats);
         if (!status.getLeader().isEmpty()) {
             rows.decoder.led(status.getTerm(), status.getLeader());
         }
@@ -248,19 +283,27 @@ final class LogShowCommand extends Verb {
      */
     private long list(NodeLog log, long from, long to, LongSupplier clock, Rows rows) {
         long first = from;
+        long end = to;
         Predicate<LogEntry> wanted = _ -> true;
-        if (since != null) {
-            LogTimes times;
-            times = new LogTimes(log, from, globals().progress()::show);
+        if (since != null || until != null) {
+            LogTimes times = new LogTimes(log, from, globals().progress()::show);
             long nowMs = clock.getAsLong();
-            first = firstSince(since, nowMs, times, from);
-            if (first > log.lastIndex()) {
-                // A directory's uncommitted entries were not searched, so each counts by its time.
-                long sinceMs = since.timeMs(nowMs);
-                wanted = entry -> entry.timeMs() >= sinceMs;
+            long sinceMs = since == null ? Long.MIN_VALUE : since.timeMs(nowMs);
+            long untilMs = until == null ? Long.MAX_VALUE : until.timeMs(nowMs);
+            if (sinceMs > untilMs) {
+                throw Failure.usage(since + " is later than " + until)
+                        .withNext("swap the two values");
             }
+            first = since == null ? from : firstSince(since, nowMs, times, from);
+            long after = until == null ? Long.MAX_VALUE : firstAfter(until, nowMs, times);
+            // A directory's uncommitted entries were not searched, so each counts by its time.
+            long searched = log.lastIndex();
+            boolean beginsLater = first > searched;
+            wanted = entry -> entry.index() <= searched
+                    || (!beginsLater || entry.timeMs() >= sinceMs) && entry.timeMs() <= untilMs;
+            end = after > searched ? to : Math.min(to, after - 1);
         }
-        rows.read(log, first, to, wanted);
+        rows.read(log, first, end, wanted);
         rows.catchUp();
         return first;
     }
@@ -275,6 +318,16 @@ final class LogShowCommand extends Verb {
                             + Phrases.or(places) + "; this list begins at the first");
         }
         return places.first() == times.firstIndex() ? first : places.first();
+    }
+
+    /** Returns the latest entry that may be the first one after {@code end}. */
+    private long firstAfter(TypedTime end, long nowMs, LogTimes times) {
+        end.warnOfZone(globals(), nowMs);
+        return times.firstAfter(end.timeMs(nowMs)).last();
+    }
+
+    private byte[] keyPrefix() {
+        return Objects.requireNonNullElse(prefix.get(), "").getBytes(StandardCharsets.UTF_8);
     }
 
     /**
@@ -303,6 +356,12 @@ final class LogShowCommand extends Verb {
     private void finish(Rows rows, long first, @Nullable String node, long oldest) {
         rows.listing.end();
         explainMissingCallers(rows);
+        if (rows.decoder.lastUnknownEnd() > 0) {
+            globals()
+                    .warn("Leases have ended up to index " + rows.decoder.lastUnknownEnd()
+                            + ", and may have deleted such keys; only the history of a running"
+                            + " cluster tells");
+        }
         if (looksBack() && begin() < oldest && first <= oldest) {
             globals()
                     .say("The log of " + node + " begins at index " + oldest
@@ -321,10 +380,10 @@ final class LogShowCommand extends Verb {
     /** Prints rows page by page, or holds back the newest ones until {@link #flush}. */
     private final class Rows {
         private final Listing<LogRow> listing =
-                globals().output().listing(LogRow.shape(isSearch(), values.isSet()));
+                globals().output().listing(LogRow.shape(values.isSet()));
         private final Deque<LogRow> waiting = new ArrayDeque<>();
-        private final LogDecoder decoder = new LogDecoder(
-                prefix.get() == null ? null : prefix.get().getBytes(StandardCharsets.UTF_8));
+        private final LogDecoder decoder =
+                new LogDecoder(prefix.get() == null ? null : keyPrefix());
         private @Nullable Integer onlyNewest;
         private boolean lacksCaller;
         private boolean dropped;
@@ -341,6 +400,10 @@ final class LogShowCommand extends Verb {
 
         Rows(@Nullable Integer onlyNewest) {
             this.onlyNewest = onlyNewest;
+            decoder.explainWith(circumstances);
+            if (!types.get().isEmpty()) {
+                decoder.only(types.get());
+            }
             if (globals().format() == OutputFormat.TABLE && !values.isSet()) {
                 int columns = globals().console().columns();
                 // Changes of members and leaders are rare, and their names are worth a second line.

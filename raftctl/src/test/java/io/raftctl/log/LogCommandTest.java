@@ -84,12 +84,12 @@ class LogCommandTest {
         assertThat(result.exit()).isZero();
         assertThat(result.out().lines().map(line -> line.replaceAll(" +", " ")))
                 .containsExactly(
-                        "INDEX TERM LEADER COMMITTED BY WHAT",
-                        "1 0 - yes - new cluster of n1",
-                        "2 1 - yes - term 1 begins",
-                        "3 1 - yes - put a (5 B)",
-                        "4 1 - yes - cas b\\x0a (1 B), expecting absent",
-                        "5 1 - no - incr c by -3");
+                        "INDEX TIME TERM LEADER BY WHAT",
+                        "1 2023-11-14 22:13:20.123Z 0 - - new cluster of n1",
+                        "2 2023-11-14 22:13:20.456Z 1 - - term 1 begins",
+                        "3 2023-11-14 22:13:20.456Z 1 - - put a (5 B)",
+                        "4 2023-11-14 22:13:20.456Z 1 - - cas b\\x0a (1 B), expecting absent",
+                        "5 2023-11-14 22:13:20.456Z 1 - - (not committed) incr c by -3");
         assertThat(cluster.cli().run("log", "show", "--from", "4", "--values").out())
                 .contains("if b\\x0a mod_revision equal 0; put b\\x0a '");
         assertThat(asked).containsOnly("n1");
@@ -106,7 +106,8 @@ class LogCommandTest {
                         + "\"by\":null,\"session\":\"00000000-0000-0001-0000-000000000002\","
                         + "\"operations\":[{\"op\":\"incr\",\"branch\":null,\"key\":\"c\","
                         + "\"keyBase64\":\"Yw==\",\"detail\":\"by -3\"}],"
-                        + "\"leader\":null,\"description\":\"incr c by -3\"}\n");
+                        + "\"leader\":null,\"description\":\"incr c by -3\","
+                        + "\"cause\":null}\n");
         assertThat(cluster.cli().run("log", "show", "-o", "json").json().getAsJsonArray("entries"))
                 .hasSize(5);
     }
@@ -171,7 +172,7 @@ class LogCommandTest {
                                         .setLastIndex(5)
                                         .setCommitIndex(5))));
         assertThat(cluster.cli().run("log", "show", "--follow", "--node", "n1").out())
-                .startsWith("INDEX  TERM  LEADER            COMMITTED");
+                .contains("TERM  LEADER            BY");
     }
 
     /**

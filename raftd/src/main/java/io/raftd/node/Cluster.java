@@ -60,12 +60,12 @@ final class Cluster {
         writes = new WriteQueue(raft, machine, health, options, now);
         pressure = new DiskPressure(ports.space(), disk, raft, machine);
         FeatureGate gate = new FeatureGate(raft, capabilities);
-        requests =
-                new PendingRequests(raft, machine, pressure, writes, limit, gate, health, address);
+        requests = new PendingRequests(
+                raft, machine, pressure, writes, limit, gate, health, address, ports.events());
         snapshots = new SnapshotCoordinator(ports, raft, machine, options.snapshots());
         repair = new FileRepair(raft, disk, ports.repair(), snapshots, files);
         memoryBackup = new MemoryBackup(ports, raft, machine);
-        installs = new InstallRequests(raft, snapshots, requests::notLeader);
+        installs = new InstallRequests(raft, snapshots, requests::notLeader, ports.events());
         autopilot = new Autopilot(
                 options.autopilot(),
                 id,

@@ -6,20 +6,27 @@ import io.raftd.node.port.Refusal.Reason;
 import io.raftd.node.port.SnapshotSendResult;
 import io.raftd.raft.ForcedInstall;
 import io.raftd.raft.Raft;
+import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.text.Step;
-
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Answers the operators who ask the leader to send its snapshot to a member. */
 final class InstallRequests {
     private final Raft raft;
+    private final Consumer<Event> events;
     private final SnapshotCoordinator snapshots;
     private final Supplier<Refusal> notLeader;
 
-    InstallRequests(Raft raft, SnapshotCoordinator snapshots, Supplier<Refusal> notLeader) {
+    InstallRequests(
+            Raft raft,
+            SnapshotCoordinator snapshots,
+            Supplier<Refusal> notLeader,
+            Consumer<Event> events) {
+        this.events = events;
         this.raft = raft;
         this.snapshots = snapshots;
         this.notLeader = notLeader;
@@ -79,9 +86,17 @@ final class InstallRequests {
         ForcedInstall forced = raft.forceSnapshot(peer, request.barrier());
         if (forced == null) {
             refuseSilent(request, peer);
-        } else {
-            request.reply().done(forced);
+            return;
         }
+        if (forced.barrier() != request.barrier()) {
+            events.accept(new Event.Requested(
+                    raft.term(),
+                    request.reply().caller(),
+                    Event.Requested.Action.INSTALL,
+                    forced.barrier(),
+                    peer.node()));
+        }
+        request.reply().done(forced);
     }
 
     private static void refuseSilent(Input.Request request, ReplicaId peer) {

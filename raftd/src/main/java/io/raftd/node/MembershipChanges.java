@@ -11,10 +11,12 @@ import io.raftd.quorum.Margin;
 import io.raftd.raft.ChangeOutcome;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Event;
 import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MembershipChanges {
     private final Raft raft;
+    private final Consumer<Event> events;
     private final MemberHealth health;
     private final IntFunction<@Nullable Refusal> levelRefusal;
     private final Supplier<Refusal> notLeader;
@@ -48,7 +51,9 @@ final class MembershipChanges {
             Raft raft,
             MemberHealth health,
             IntFunction<@Nullable Refusal> levelRefusal,
-            Supplier<Refusal> notLeader) {
+            Supplier<Refusal> notLeader,
+            Consumer<Event> events) {
+        this.events = events;
         this.raft = raft;
         this.health = health;
         this.levelRefusal = levelRefusal;
@@ -130,6 +135,12 @@ final class MembershipChanges {
                 raft.changeMembership(plan.group(), plan.lease(), plan.featureLevel());
         if (change == ChangeOutcome.STARTED) {
             started = new Started(request, plan, raft.term());
+            events.accept(new Event.Requested(
+                    raft.term(),
+                    request.reply().caller(),
+                    Event.Requested.Action.CHANGE_MEMBERS,
+                    raft.configurationIndex(),
+                    null));
         } else {
             request.reply().refused(refusal(change));
         }

@@ -8,6 +8,7 @@ import io.raftd.node.port.StateMachine.Result;
 import io.raftd.raft.Raft;
 import io.raftd.raft.TransferOutcome;
 import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Ready.ReadGrant;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,7 @@ final class PendingRequests {
             new Refusal(Reason.BUSY, "the leader is freeing space on its disk");
 
     private final Raft raft;
+    private final Consumer<Event> events;
     private final AppliedState machine;
     private final DiskPressure disk;
     private final StateLimit limit;
@@ -77,7 +80,9 @@ final class PendingRequests {
             StateLimit limit,
             FeatureGate gate,
             MemberHealth health,
-            OwnAddress address) {
+            OwnAddress address,
+            Consumer<Event> events) {
+        this.events = events;
         this.address = address;
         this.raft = raft;
         this.machine = machine;
@@ -86,7 +91,7 @@ final class PendingRequests {
         this.proposed = new ProposedCommands(queue);
         this.limit = limit;
 
-        this.changes = new MembershipChanges(raft, health, gate::heldBack, this::notLeader);
+        this.changes = new MembershipChanges(raft, health, gate::heldBack, this::notLeader, events);
     }
 
     /** Returns the total size of the accepted but unanswered commands, measured as log entries. */
@@ -254,6 +259,11 @@ final class PendingRequests {
             request.reply().done(raft.term());
         } else {
             transferring = new Transferring(raft.term(), target, request.reply());
+            String caller = request.reply().caller();
+            if (caller != null) {
+                events.accept(new Event.Requested(
+                        raft.term(), caller, Event.Requested.Action.TRANSFER, 0, request.target()));
+            }
         }
     }
 

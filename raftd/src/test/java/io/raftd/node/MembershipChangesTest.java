@@ -87,7 +87,8 @@ class MembershipChangesTest {
                 raft,
                 new MemberHealth(raft, new DiskWatch(1, 0), () -> DiskCapacity.UNKNOWN, 1),
                 level -> null,
-                () -> new Refusal(Reason.NOT_LEADER, "n2 leads", SECOND));
+                () -> new Refusal(Reason.NOT_LEADER, "n2 leads", SECOND),
+                _ -> {});
     }
 
     private void elect() {

@@ -55,6 +55,7 @@ public final class EventText {
                     case STOPPING -> "on request";
                     case REMOVED -> "no longer a member";
                     case ACCESS -> access(e);
+                    case REQUESTED -> requested(e);
                     case AUTOPILOT ->
                         AutopilotAction.of(e.action()).done(field(e, "member"))
                                 + optional(": ", e, "reason");
@@ -143,7 +144,7 @@ public final class EventText {
                         ? "has disk space again"
                         : "reported that " + of(e);
             case RESTORED -> "restored " + of(e);
-            case AUTOPILOT -> of(e);
+            case AUTOPILOT, REQUESTED -> of(e);
             case FAULT_INJECTED ->
                 field(e, "faults").equals("none") ? of(e) : "fault injected: " + of(e);
             default -> e.type().replace('_', ' ') + (of(e).isEmpty() ? "" : ": " + of(e));
@@ -222,6 +223,16 @@ public final class EventText {
                 + OutageFactor.faults(e.voterFaults()).stream()
                         .map(fault -> "; " + fault)
                         .collect(Collectors.joining());
+    }
+
+    private static String requested(NodeEvent e) {
+        String what = switch (String.valueOf(e.action())) {
+            case "change_members" -> "the change of members at index " + e.index();
+            case "transfer" -> "a transfer of leadership" + optional(" to ", e, "member");
+            case "install" -> "a forced installation" + optional(" on ", e, "member");
+            default -> field(e, "action");
+        };
+        return Objects.requireNonNullElse(e.who(), "somebody") + " asked for " + what;
     }
 
     private static String access(NodeEvent e) {

@@ -195,6 +195,11 @@ public record NodeEvent(
         return text("state");
     }
 
+    /** Returns the caller of a request. */
+    public @Nullable String who() {
+        return text("who");
+    }
+
     public @Nullable String action() {
         return text("action");
     }

@@ -11,7 +11,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reads event journals directly from data directories. The nodes may be running or stopped. */
-record StoredJournals(List<Path> directories) implements Journals {
+public final class StoredJournals implements Journals {
+    private final List<Path> directories;
+
+    StoredJournals(List<Path> directories) {
+        this.directories = directories;
+    }
+
+    /** Returns the events of one node that can be read. */
+    public static List<NodeEvent> events(Path directory) {
+        return new StoredJournals(List.of(directory)).next().found();
+    }
+
     @Override
     public Batch next() {
         List<NodeEvent> found = new ArrayList<>();

@@ -5,10 +5,6 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.Option;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.TypedTime;
-import io.raftd.text.InvalidInputException;
-import io.raftd.units.Times;
-import java.time.Instant;
-import java.util.function.Function;
 
 /**
  * The {@code --since} and {@code --until} options, which limit events or messages to a time range.
@@ -45,35 +41,19 @@ public final class TimeRangeOptions {
      * {@code nowMs}.
      */
     public Span span(Globals globals, long nowMs) {
-        Instant now = Instant.ofEpochMilli(nowMs);
-        long from = since.get() == null
-                ? Long.MIN_VALUE
-                : parse("--since", since.get(), text -> Times.parseStart(text, now));
+        TypedTime start = since.get() == null ? null : new TypedTime("--since", since.get());
+        long from = start == null ? Long.MIN_VALUE : start.timeMs(nowMs);
         long to = until.get() == null
                 ? Long.MAX_VALUE
-                : parse("--until", until.get(), text -> end(text, now));
+                : TypedTime.end("--until", until.get(), start).timeMs(nowMs);
         if (from > to) {
             throw Failure.usage("--since '" + since.get() + "' is later than --until '"
                             + until.get() + "'")
                     .withNext("swap the two values");
         }
-        if (since.get() != null) {
-            new TypedTime("--since", since.get()).warnOfZone(globals, nowMs);
+        if (start != null) {
+            start.warnOfZone(globals, nowMs);
         }
         return new Span(from, to);
-    }
-
-    private Instant end(String text, Instant now) {
-        return since.get() == null
-                ? Times.parse(text, now)
-                : Times.parseEnd(text, since.get(), now);
-    }
-
-    private static long parse(String option, String text, Function<String, Instant> parser) {
-        try {
-            return parser.apply(text).toEpochMilli();
-        } catch (InvalidInputException e) {
-            throw e.at(option);
-        }
     }
 }

@@ -8,6 +8,8 @@ import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.output.Column;
 import io.raftctl.cli.output.Listing;
+import io.raftctl.cli.output.Text;
+import io.raftctl.keys.kv.EntryStamps.Stamp;
 import io.raftd.client.ClusterClient;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangePage;
@@ -23,7 +25,23 @@ final class KvHistoryCommand extends Verb {
     private final Value<String> key = syntax.text("KEY", "the key").required();
 
     /** A change, with the index of the log entry that made it, if that is known. */
-    private record Change(KeyValue kv, @Nullable Long index) {}
+    private record Change(
+            KeyValue kv, @Nullable Long index, @Nullable Stamp stamp) {
+        @Nullable
+        Long timeMs() {
+            return stamp == null ? null : stamp.timeMs();
+        }
+
+        @Nullable
+        String time() {
+            return stamp == null ? null : Text.clock(stamp.timeMs(), System.currentTimeMillis());
+        }
+
+        @Nullable
+        String by() {
+            return stamp == null ? null : stamp.by();
+        }
+    }
 
     KvHistoryCommand() {
         super(Effect.READS_CLUSTER, """
@@ -31,6 +49,7 @@ final class KvHistoryCommand extends Verb {
                 Lists puts and deletes, oldest first. 'raftctl status' shows how far back the
                 history reaches. The exit code is 7 if the history has no change of the key.
                 INDEX is the log entry that made the change, which 'raftctl undo --index' takes.
+                TIME and BY come from that entry. Only an admin sees them, as long as a node has it.
                 $ raftctl kv history greeting
                 $ raftctl kv history greeting -o json
                 """);
@@ -38,16 +57,17 @@ final class KvHistoryCommand extends Verb {
 
     @Override
     protected void run() {
-        try (ClusterClient client = globals().clients().forBulk()) {
-            list(new KvRequests(globals(), client), key.get());
+        try (ClusterClient client = globals().clients().forBulk();
+                EntryStamps stamps = new EntryStamps(globals())) {
+            list(new KvRequests(globals(), client), stamps, key.get());
         }
     }
 
-    private void list(KvRequests requests, String name) {
+    private void list(KvRequests requests, EntryStamps stamps, String name) {
         ByteString wanted = KvCommand.key(name);
         Listing<Change> listing = globals().output().listing(shape());
         ChangePage first = requests.changes(wanted, 0, 0);
-        boolean any = add(listing, first);
+        boolean any = add(listing, first, stamps);
         for (ChangePage page = first; page.getThrough() < first.getRevision(); ) {
             page = requests.changes(wanted, page.getThrough() + 1, page.getSkip());
             globals()
@@ -58,7 +78,7 @@ final class KvHistoryCommand extends Verb {
                             "Searching revision "
                                     + Math.min(page.getThrough() + 1, first.getRevision()) + " of "
                                     + first.getRevision());
-            any |= add(listing, page);
+            any |= add(listing, page, stamps);
         }
         if (!any) {
             throw new Failure(
@@ -71,14 +91,15 @@ final class KvHistoryCommand extends Verb {
     }
 
     /** Prints the changes of a page, and returns whether it has any. */
-    private static boolean add(Listing<Change> listing, ChangePage page) {
+    private static boolean add(Listing<Change> listing, ChangePage page, EntryStamps stamps) {
         if (page.getChangesCount() == 0) {
             return false;
         }
         listing.add(page.getChangesList().stream()
                 .map(change -> new Change(
                         KeyValue.of(change.getItem(), page.getRevision()),
-                        change.getLogIndex() == 0 ? null : (Long) change.getLogIndex()))
+                        change.getLogIndex() == 0 ? null : (Long) change.getLogIndex(),
+                        page.getMayReadLog() ? stamps.of(change.getLogIndex()) : null))
                 .toList());
         return true;
     }
@@ -90,6 +111,8 @@ final class KvHistoryCommand extends Verb {
                 List.of(
                         Column.of("REVISION", c -> c.kv.modRevision()),
                         Column.of("INDEX", Change::index),
+                        Column.of("TIME", Change::time),
+                        Column.of("BY", Change::by),
                         Column.of("TYPE", c -> ChangeNotice.of(c.kv).word()),
                         Column.of("VERSION", c -> c.kv.version() == 0 ? null : c.kv.version()),
                         Column.narrow("VALUE", c -> c.kv.version() == 0 ? null : c.kv.valueStart()),
@@ -97,6 +120,8 @@ final class KvHistoryCommand extends Verb {
                 (json, c) -> ChangeNotice.of(c.kv)
                         .json(json)
                         .put("version", c.kv.version())
-                        .put("index", c.index));
+                        .put("index", c.index)
+                        .time("time", c.timeMs())
+                        .put("by", c.by()));
     }
 }

@@ -1,6 +1,7 @@
 package io.raftctl.storage.entries;
 
 import io.raftctl.cli.CodedException;
+import io.raftctl.storage.entries.Circumstances.Deleted;
 import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ConfigurationCodec;
@@ -11,10 +12,13 @@ import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.snapshot.SnapshotReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +34,7 @@ public final class LogDecoder {
     private final @Nullable WrittenKeys keys;
     private final Map<Long, Optional<String>> leaders = new HashMap<>();
     private @Nullable Configuration configuration;
+    private @Nullable String configuredBy;
     private int lastCrc;
 
     /** The configuration is to be searched before this index. It is 0 once one was seen. */
@@ -41,10 +46,32 @@ public final class LogDecoder {
     private @Nullable ArchiveSource past;
     private long pastBytesLeft;
     private boolean findsLeaders;
+    private Set<EntryKind> kinds;
+    private Circumstances circumstances = Circumstances.UNKNOWN;
+    private long lastUnknownEnd;
 
     /** Passes on only the entries that may change a key with the prefix, unless that is null. */
     public LogDecoder(byte @Nullable [] prefix) {
         keys = prefix == null ? null : new WrittenKeys(prefix);
+        kinds = prefix == null ? EnumSet.allOf(EntryKind.class) : EnumSet.of(EntryKind.WRITES);
+    }
+
+    /** Passes on only these kinds of entries from now on. The prefix narrows only the writes. */
+    public void only(Collection<EntryKind> wanted) {
+        kinds = EnumSet.copyOf(wanted);
+    }
+
+    /** Adds what this source knows to the entries from now on. It must have the same prefix. */
+    public void explainWith(Circumstances source) {
+        circumstances = source;
+    }
+
+    /**
+     * Returns the last entry that has ended leases and was left out, although it may have deleted a
+     * key with the prefix, or 0.
+     */
+    public long lastUnknownEnd() {
+        return lastUnknownEnd;
     }
 
     /** Names the leader of a term, which saves the search for it. */
@@ -83,14 +110,51 @@ public final class LogDecoder {
         lastCrc = entry.crc();
         elected(entry).ifPresent(leader -> led(entry.term(), leader));
         boolean configures = entry.type() == EntryType.CONFIGURATION;
-        if (wanted && (keys == null || keys.matches(entry))) {
+        EntryKind kind = EntryKind.of(entry);
+        if (wanted && kinds.contains(kind)) {
             if (configures) {
                 lookUpConfiguration(entry.index());
             }
-            to.accept(LogEntry.of(entry, leader(entry), configuration));
+            if (kind == EntryKind.WRITES) {
+                acceptWrite(entry, to);
+            } else {
+                to.accept(explained(entry, kind));
+            }
         }
         if (configures) {
             configure(entry);
+        }
+    }
+
+    private LogEntry explained(Entry entry, EntryKind kind) {
+        LogEntry plain = LogEntry.of(entry, leader(entry), configuration);
+        String caller = circumstances.callerOf(plain, kind);
+        if (entry.type() == EntryType.CONFIGURATION) {
+            // The leader leaves a joint configuration by itself, for whoever has asked for that
+            // one.
+            caller = configuration != null && configuration.isJoint() ? configuredBy : caller;
+            configuredBy = caller;
+        }
+        return plain.with(
+                caller, kind == EntryKind.ELECTIONS ? circumstances.causeOf(plain) : null);
+    }
+
+    private void acceptWrite(Entry entry, Consumer<LogEntry> to) {
+        if (keys != null && !keys.matches(entry)) {
+            return;
+        }
+        LogEntry write = LogEntry.of(entry, leader(entry), configuration);
+        if (write.write() == null || !write.write().endsLeases()) {
+            to.accept(write);
+            return;
+        }
+        Deleted deleted = circumstances.deletedBy(entry.index());
+        if (deleted != null && deleted.count() > 0) {
+            to.accept(write.deleting(deleted));
+        } else if (keys == null || deleted == null && keys.revokesKnownLease(entry)) {
+            to.accept(write);
+        } else if (deleted == null) {
+            lastUnknownEnd = entry.index();
         }
     }
 

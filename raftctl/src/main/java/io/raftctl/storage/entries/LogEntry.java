@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param leader the leader of the entry's term, or null if that is unknown
  * @param crc the record's checksum, which also covers all earlier records
  * @param write the details of a client's command, or null if there are none
+ * @param by who asked for the entry, or null if that is unknown
+ * @param cause why the leader changed, if the entry begins a term and that is known
  */
 public record LogEntry(
         long index,
@@ -36,7 +38,9 @@ public record LogEntry(
         String description,
         @Nullable String leader,
         int crc,
-        @Nullable Write write) {
+        @Nullable Write write,
+        @Nullable String by,
+        @Nullable String cause) {
     /**
      * The details of a command.
      *
@@ -44,12 +48,14 @@ public record LogEntry(
      * @param session the id of the client's session, or null if it had none
      * @param sequence its number in that session, which a retry repeats
      * @param isExpiry whether it is the cluster's own command that ends overdue leases
+     * @param endsLeases whether it is that, or a revocation
      */
     public record Write(
             @Nullable String by,
             @Nullable String session,
             long sequence,
             boolean isExpiry,
+            boolean endsLeases,
             List<Operation> operations) {
         /** How many characters of its id name a session. */
         public static final int SESSION_CHARS = 8;
@@ -63,13 +69,29 @@ public record LogEntry(
         }
     }
 
-    public @Nullable String by() {
-        return write == null ? null : write.by;
-    }
-
     /** Returns whether no names are given, or one of them {@link Write#isBy}. */
     public boolean isByAnyOf(List<String> names) {
-        return names.isEmpty() || write != null && names.stream().anyMatch(write::isBy);
+        return names.isEmpty()
+                || names.stream()
+                        .anyMatch(name -> write == null ? name.equals(by) : write.isBy(name));
+    }
+
+    /** Returns this entry, which is no command, with its caller and the cause of its term. */
+    LogEntry with(@Nullable String caller, @Nullable String why) {
+        String text = why == null ? description : description + "; " + why;
+        return new LogEntry(
+                index, term, type, sizeBytes, timeMs, summary, text, leader, crc, write, caller,
+                why);
+    }
+
+    /** Returns this entry, which ends leases, with the keys that went with them. */
+    LogEntry deleting(Circumstances.Deleted keys) {
+        long more = keys.count() - keys.first().size();
+        String text = "del " + String.join(", ", keys.first())
+                + (more > 0 ? " and " + more + " more" : "") + ": "
+                + (write != null && write.isExpiry ? "the lease or ttl ran out" : description);
+        return new LogEntry(
+                index, term, type, sizeBytes, timeMs, summary, text, leader, crc, write, by, cause);
     }
 
     /** Decodes an entry without regard to the entries before it. */
@@ -95,7 +117,9 @@ public record LogEntry(
                 content.description,
                 leader,
                 entry.crc(),
-                content.write);
+                content.write,
+                content.write == null ? null : content.write.by,
+                null);
     }
 
     private record Content(
@@ -147,6 +171,7 @@ public record LogEntry(
                         p.hasSession() ? p.stamp().session().toString() : null,
                         p.stamp().sequence(),
                         p.command() instanceof MvccCommand.Expire,
+                        WrittenKeys.endsLeases(p.command()),
                         Operation.of(p.command())));
     }
 

@@ -42,14 +42,14 @@ public final class ChangeHistory {
         }
         long low = oldest.getChanges(0).getItem().getModRevision();
         long high = oldest.getRevision();
-        while (low < high && oldest.getChanges(0).getLogIndex() < index) {
+        // One entry may make several revisions, so the search ends at a change before the entry.
+        while (low < high) {
             long middle = low + (high - low + 1) / 2;
             ChangePage page = page(ALL, middle, 0, 1, false);
             if (page == null) {
                 return null;
-            } else if (begins(page, index)) {
+            } else if (begins(page, index - 1)) {
                 low = middle;
-                oldest = page;
             } else {
                 high = middle - 1;
             }
@@ -112,6 +112,24 @@ public final class ChangeHistory {
             skip = page.getSkip();
         }
         return next;
+    }
+
+    /** Returns the first entry from which on the history has all changes. */
+    long firstIndex() {
+        ChangePage oldest = page(ALL, 0, 0, 1, false);
+        long first = oldest == null || oldest.getChangesCount() == 0
+                ? 0
+                : oldest.getChanges(0).getLogIndex();
+        boolean whole = oldest != null
+                && oldest.getOldest() <= 1
+                && (first > 0 || oldest.getChangesCount() == 0);
+        return whole ? 1 : first == 0 ? Long.MAX_VALUE : first;
+    }
+
+    /** Reads the next page for {@link LeaseEnds}, or returns null if the history has dropped it. */
+    @Nullable
+    ChangePage page(KeyRange keys, long from, int skip) {
+        return page(keys, from, skip, PAGE_CHANGES, false);
     }
 
     /**

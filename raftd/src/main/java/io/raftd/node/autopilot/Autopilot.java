@@ -15,7 +15,6 @@ import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.text.Advice;
 import io.raftd.text.Step;
-
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -311,6 +310,11 @@ public final class Autopilot {
 
         Outcome(Task task) {
             this.task = task;
+        }
+
+        @Override
+        public String caller() {
+            return "autopilot";
         }
 
         @Override

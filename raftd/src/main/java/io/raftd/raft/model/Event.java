@@ -176,6 +176,26 @@ public sealed interface Event {
     /** This node's autopilot has taken a step for {@code node}. The core never reports this. */
     record AutopilotActed(long term, String node, String action, String reason) implements Event {}
 
+    /**
+     * This leader has begun what a caller asked of it. The core never reports this.
+     *
+     * @param index the entry that it has appended for that, or 0 for a transfer
+     * @param member the node that is to lead or to install a snapshot, if the caller has named one
+     */
+    record Requested(
+            long term,
+            @Nullable String caller,
+            Action action,
+            long index,
+            @Nullable String member) implements Event {
+        /** What a caller may ask of the leader, apart from writes. */
+        public enum Action {
+            CHANGE_MEMBERS,
+            TRANSFER,
+            INSTALL
+        }
+    }
+
     /** This node has rebuilt its lost log up to {@code index} and may vote again. */
     record Rebuilt(long term, long index) implements Event {}
 

@@ -149,6 +149,12 @@ public final class ClientRequest<T> implements Reply<T> {
         return arrival.id;
     }
 
+    @Override
+    public @Nullable String caller() {
+        String name = arrival.caller().nameFor(arrival.clearance.request).getName();
+        return name.isEmpty() ? null : name;
+    }
+
     public int bytes() {
         return arrival.bytes;
     }

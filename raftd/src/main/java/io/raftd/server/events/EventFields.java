@@ -171,6 +171,12 @@ final class EventFields {
                         .put("index", e.index());
             case Event.Rebuilt e ->
                 new EventFields(EventType.LOG_REBUILT, e.term()).put("index", e.index());
+            case Event.Requested e ->
+                new EventFields(EventType.REQUESTED, e.term())
+                        .put("who", e.caller())
+                        .put("action", lower(e.action()))
+                        .put("index", e.index() == 0 ? null : e.index())
+                        .put("member", e.member());
             case Event.AutopilotActed e ->
                 new EventFields(EventType.AUTOPILOT, e.term())
                         .put("member", e.node())

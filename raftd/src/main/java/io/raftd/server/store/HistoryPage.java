@@ -43,6 +43,7 @@ public final class HistoryPage extends PageAnswer {
     private final HistoryOp.Read read;
     private final KeyRange keys;
     private final long newest;
+    private final boolean mayReadLog;
 
     /** The position of the next change to examine. */
     private long revision;
@@ -56,11 +57,17 @@ public final class HistoryPage extends PageAnswer {
 
     private ByteString begun = ByteString.EMPTY;
 
-    HistoryPage(Context context, LocalStore store, HistoryOp.Read read, KeyRange keys) {
+    HistoryPage(
+            Context context,
+            LocalStore store,
+            HistoryOp.Read read,
+            KeyRange keys,
+            boolean mayReadLog) {
         super(context, MAX_BYTES, 0);
         this.store = store;
         this.read = read;
         this.keys = keys;
+        this.mayReadLog = mayReadLog;
         newest = reader.revision();
         revision =
                 read.getFrom() == 0 ? Math.max(1, store.reader().oldestRevision()) : read.getFrom();
@@ -137,6 +144,7 @@ public final class HistoryPage extends PageAnswer {
                 .setOldest(store.totals().oldest())
                 .setFragment(skip > 0)
                 .setSkip((int) skip)
+                .setMayReadLog(mayReadLog)
                 .build();
         return ClientResponse.encoded(
                 Response.CHANGES_FIELD_NUMBER, changes.concat(rest.toByteString()));

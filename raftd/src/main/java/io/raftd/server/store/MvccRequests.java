@@ -24,12 +24,14 @@ import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Txn;
+import io.raftd.security.Rights;
 import io.raftd.server.call.ClientRequest;
 import io.raftd.server.call.ClientRequest.Arrival;
 import io.raftd.server.call.ClientRequest.Kind;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.server.call.ResultEncoder;
 import io.raftd.text.Advice;
+import io.raftd.tls.AccessRole;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -260,7 +262,11 @@ public record MvccRequests(
 
     private void readChanges(Arrival arrival, HistoryOp.Read read) {
         KeyRange keys = TxnDecoder.range(read.getKeys());
+        Rights rights = arrival.caller().rights();
+        boolean admin = rights != null && rights.include(AccessRole.ADMIN);
         calls.readPage(
-                arrival, false, context -> new HistoryPage(context, services.store(), read, keys));
+                arrival,
+                false,
+                context -> new HistoryPage(context, services.store(), read, keys, admin));
     }
 }
