@@ -57,6 +57,13 @@ public final class Job {
         return new Job(globals, stallTimeout, "--stall-timeout", globals.timeout(NO_LIMIT));
     }
 
+    /**
+     * Begins a wait for {@code limit}, which progress prolongs unless there is a {@code --timeout}.
+     */
+    public static Job awaiting(Globals globals, Duration limit) {
+        return new Job(globals, limit, "--timeout", globals.hasTimeout() ? limit : NO_LIMIT);
+    }
+
     /** Begins a job of a verb whose {@code --timeout} limits only the time without progress. */
     public static Job withoutEnd(Globals globals, Duration stallTimeout) {
         return new Job(globals, stallTimeout, "--timeout", NO_LIMIT);
@@ -149,10 +156,12 @@ public final class Job {
     public static Failure partlyDone(String done, Failure cause) {
         List<String> details = new ArrayList<>(cause.details());
         details.addFirst(cause.reason());
-        return new Failure(ErrorCode.PARTLY_DONE, done, cause.endpoints())
+        // After a signal, the nodes that have not answered yet are not to blame.
+        boolean interrupted = Thread.currentThread().isInterrupted();
+        return new Failure(ErrorCode.PARTLY_DONE, done, interrupted ? List.of() : cause.endpoints())
                 .withDetails(details)
                 .withNext(
-                        cause.code() == ErrorCode.INTERRUPTED
+                        interrupted
                                 ? GeneralSteps.RUN_AGAIN
                                 : Step.of("remove the cause, and " + GeneralSteps.RUN_AGAIN));
     }

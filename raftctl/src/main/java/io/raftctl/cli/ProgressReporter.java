@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Shows how far a verb has come, on standard error. On a terminal it redraws a bar in place.
  * Otherwise it prints a line every few seconds. A command line has one of these, and any other
- * output erases the bar, so nobody needs to close it.
+ * output erases the bar, so only a verb that goes on to wait in silence must call {@link #giveWay}.
  */
 public final class ProgressReporter implements ByteMeters {
     /** Takes the number of bytes so far, and the total, which may still grow. */
@@ -46,14 +46,13 @@ public final class ProgressReporter implements ByteMeters {
     }
 
     /**
-     * Shows that {@code done} of {@code total} units are complete, unless all are. A total of
-     * {@link #UNKNOWN} gets no bar.
+     * Shows that {@code done} of {@code total} units are complete, or erases the bar if all are. A
+     * total of {@link #UNKNOWN} gets no bar.
      */
     public synchronized void show(long done, long total, String text) {
         if (silent || total != UNKNOWN && done >= total) {
-            return;
-        }
-        if (terminal) {
+            erase();
+        } else if (terminal) {
             // A line that wraps cannot be redrawn, so a long description goes without the bar.
             String line = ProgressBar.of(done, total) + "  " + text;
             err.print(BACK
@@ -125,8 +124,12 @@ public final class ProgressReporter implements ByteMeters {
     }
 
     /** Erases the bar, so that other output can use the line, and starts the delay again. */
-    synchronized void giveWay() {
+    public synchronized void giveWay() {
         due = null;
+        erase();
+    }
+
+    private void erase() {
         if (drawn) {
             err.print(BACK + CLEAR_REST);
             err.flush();

@@ -206,6 +206,7 @@ final class LogShowCommand extends Verb {
         }
         long end = Math.min(log.lastIndex(), end());
         long first = list(log, firstToRead(log, stats), end, () -> source.nowMs(probe), rows);
+        globals().progress().giveWay();
         LogFailover failover = new LogFailover(globals(), probe, node);
         while (follow.isSet()) {
             explainMissingCallers(rows);

@@ -42,6 +42,13 @@ class ProgressReporterTest {
     }
 
     @Test
+    void completeWorkErasesTheBar() {
+        longPass(8 * MIB);
+        globals.progress().show(8, 8, "done");
+        assertThat(err.toString(UTF_8)).endsWith(ERASED);
+    }
+
+    @Test
     void aMessageGetsALineOfItsOwn() {
         longPass(8 * MIB);
         globals.say("done");

@@ -79,7 +79,7 @@ public final class WaitCommand extends Verb {
         Inquiry inquiry = conditions.stream().anyMatch(c -> c.name().equals(WaitCondition.HEALTHY))
                 ? Inquiry.HEALTH.evenIfUnanswered()
                 : Inquiry.STATUS.quick();
-        Job job = Job.begin(globals(), timeout);
+        Job job = Job.awaiting(globals(), timeout);
         CatchUpWatch members = new CatchUpWatch(globals());
         try (ClusterProbe probe = ClusterProbe.following(globals(), timeout)) {
             while (true) {

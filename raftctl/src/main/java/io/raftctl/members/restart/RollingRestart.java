@@ -250,7 +250,7 @@ final class RollingRestart {
      * {@code --timeout}, the limit starts again while a member is catching up.
      */
     private ClusterView await(Duration limit, Function<ClusterPoll, @Nullable String> obstacle) {
-        Job job = Job.begin(globals, limit);
+        Job job = Job.awaiting(globals, limit);
         CatchUpWatch members = new CatchUpWatch(globals);
         while (true) {
             boolean over = job.isOver();
