@@ -8,6 +8,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,11 @@ public final class ProgressReporter implements ByteMeters {
 
     private static final Duration LINE_INTERVAL = Duration.ofSeconds(3);
     private static final Duration REDRAW_INTERVAL = Duration.ofMillis(100);
+    /** A smaller pass shows nothing, so that a busy machine does not change what a script sees. */
+    private static final long SMALL_BYTES = 1 << 20;
+
+    private static final long SMALL_KEYS = 1000;
+    private static final long SMALL_KEY_BYTES = 16 << 20;
     private static final int COLUMNS = 80;
     private static final String BACK = "\r";
     private static final String CLEAR_REST = "\033[K";
@@ -87,7 +93,7 @@ public final class ProgressReporter implements ByteMeters {
         long[] done = {0};
         return bytes -> {
             long sum = done[0] += bytes;
-            if (!isDue()) {
+            if (sum < SMALL_BYTES || !isDue()) {
                 return;
             }
             if (sum <= totalBytes) {
@@ -99,12 +105,13 @@ public final class ProgressReporter implements ByteMeters {
     }
 
     /** Begins a pass over keys, which is shown if it is slow. The result takes each key. */
-    public <K> Consumer<K> keys(String activity, long total) {
-        long[] done = {0};
-        return _ -> {
-            done[0]++;
-            if (isDue()) {
-                show(done[0], total, activity + " key " + done[0] + " of " + total);
+    public <K> Consumer<K> keys(String activity, long total, ToLongFunction<K> bytes) {
+        long[] done = {0, 0};
+        return key -> {
+            long keys = ++done[0];
+            done[1] += bytes.applyAsLong(key);
+            if ((keys >= SMALL_KEYS || done[1] >= SMALL_KEY_BYTES) && isDue()) {
+                show(keys, total, activity + " key " + keys + " of " + total);
             }
         };
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.files.ByteMeters;
 import java.io.ByteArrayOutputStream;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +40,15 @@ class ProgressReporterTest {
         longPass(ByteMeters.UNKNOWN);
         globals.output().indivisible().write("row");
         assertThat(err.toString(UTF_8)).isEqualTo("\rReading: 3 MiB so far\033[K");
+    }
+
+    @Test
+    void smallPassShowsNothingEvenIfItIsSlow() {
+        Consumer<String> meter = globals.progress().keys("Copying", 9, String::length);
+        meter.accept("first");
+        globals.machine().park(1);
+        meter.accept("second");
+        assertThat(err.size()).isZero();
     }
 
     @Test

@@ -51,6 +51,7 @@ public interface ProcessCluster {
     }
 
     private static JsonObject document(Ended ended) {
+        assertThat(ended.out()).as(ended.err()).isNotBlank();
         return JsonParser.parseString(ended.out()).getAsJsonObject();
     }
 

@@ -51,7 +51,7 @@ record EarlierImport(Globals globals, KeySource etcd, ImportTarget target, long 
     /** Returns the imported keys that etcd lacks. */
     private KeyTally droppedKeys() {
         KeyTally dropped = new KeyTally(NAMED);
-        Consumer<KeyValue> passed = globals.progress().keys("Comparing", etcd.count());
+        Consumer<KeyValue> passed = etcd.meter(globals, "Comparing");
         for (KeyMerge.Match match : KeyMerge.of(etcd.keys(), target.keys())) {
             KeyValue copy = match.right();
             if (match.left() != null) {

@@ -154,8 +154,7 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
             EtcdSource etcd,
             Consumer<KeyValue> visitor,
             KeyComparison.Differences differences) {
-        Consumer<KeyValue> each = globals.progress()
-                .<KeyValue>keys(activity, source.count())
+        Consumer<KeyValue> each = source.meter(globals, activity)
                 .andThen(visitor)
                 .andThen(item -> target.renewDueLeases());
         return KeyComparison.ofExport(source, etcd.keys(), each, differences);

@@ -71,8 +71,7 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
     }
 
     private KeyComparison check(RestoreTotals totals) {
-        Consumer<KeyValue> each = globals.progress()
-                .<KeyValue>keys("Checking", source.count())
+        Consumer<KeyValue> each = source.meter(globals, "Checking")
                 .andThen(target::checkSize)
                 .andThen(item -> totals.add(pair(item)));
         return KeyComparison.ofExactImport(source, target.keys(), each);
@@ -102,7 +101,7 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
         }
         Interrupts interrupts = Interrupts.ofThisThread();
         try (interrupts) {
-            stage(totals, leases, globals.progress().keys("Sending", source.count()));
+            stage(totals, leases, source.meter(globals, "Sending"));
             return steps.commit(Request.newBuilder(), commit, cause -> unknown(cause, accounts));
         } catch (Failure e) {
             throw e.code() == ErrorCode.COMPARE_FAILED

@@ -163,12 +163,7 @@ record MergingImport(
 
     private KeyComparison compare(String activity, Consumer<KeyValue> unequal) {
         return KeyComparison.ofMerge(
-                source,
-                target.keys(),
-                globals.progress().keys(activity, source.count()),
-                force,
-                spared,
-                unequal);
+                source, target.keys(), source.meter(globals, activity), force, spared, unequal);
     }
 
     private Failure explain(Failure failure) {

@@ -150,6 +150,9 @@ final class KvImportCommand extends Verb {
 
         Pass run(ImportFile file, String activity, Consumer<List<OldKey>> action)
                 throws IOException {
+            Consumer<OldKey> meter = globals()
+                    .progress()
+                    .keys(activity, file.keys(), put -> put.value().size());
             // The comparison is larger than the write, so it decides what fits.
             var batches = new WriteBatches<OldKey>(client, Pass::comparison, batch -> {
                 try {
@@ -157,12 +160,7 @@ final class KvImportCommand extends Verb {
                 } catch (Failure e) {
                     throw e.code() == ErrorCode.TOO_LARGE ? tooLarge(e, batch.getFirst()) : e;
                 }
-                globals()
-                        .progress()
-                        .showIfSlow(
-                                keys,
-                                file.keys(),
-                                activity + " key " + keys + " of " + file.keys());
+                batch.forEach(meter);
             });
             file.forEach(put -> batches.add(put, put.key(), put.value()));
             batches.flush();
