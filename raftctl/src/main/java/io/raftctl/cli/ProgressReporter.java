@@ -8,12 +8,13 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Shows how far a verb has come, on standard error. On a terminal it redraws a bar in place.
  * Otherwise it prints a line every few seconds. A command line has one of these, and any other
- * output erases the bar, so nobody needs to close it.
+ * output erases the bar, so only a verb that goes on to wait in silence must call {@link #giveWay}.
  */
 public final class ProgressReporter implements ByteMeters {
     /** Takes the number of bytes so far, and the total, which may still grow. */
@@ -26,6 +27,11 @@ public final class ProgressReporter implements ByteMeters {
 
     private static final Duration LINE_INTERVAL = Duration.ofSeconds(3);
     private static final Duration REDRAW_INTERVAL = Duration.ofMillis(100);
+    /** A smaller pass shows nothing, so that a busy machine does not change what a script sees. */
+    private static final long SMALL_BYTES = 1 << 20;
+
+    private static final long SMALL_KEYS = 1000;
+    private static final long SMALL_KEY_BYTES = 16 << 20;
     private static final int COLUMNS = 80;
     private static final String BACK = "\r";
     private static final String CLEAR_REST = "\033[K";
@@ -46,14 +52,13 @@ public final class ProgressReporter implements ByteMeters {
     }
 
     /**
-     * Shows that {@code done} of {@code total} units are complete, unless all are. A total of
-     * {@link #UNKNOWN} gets no bar.
+     * Shows that {@code done} of {@code total} units are complete, or erases the bar if all are. A
+     * total of {@link #UNKNOWN} gets no bar.
      */
     public synchronized void show(long done, long total, String text) {
         if (silent || total != UNKNOWN && done >= total) {
-            return;
-        }
-        if (terminal) {
+            erase();
+        } else if (terminal) {
             // A line that wraps cannot be redrawn, so a long description goes without the bar.
             String line = ProgressBar.of(done, total) + "  " + text;
             err.print(BACK
@@ -88,7 +93,7 @@ public final class ProgressReporter implements ByteMeters {
         long[] done = {0};
         return bytes -> {
             long sum = done[0] += bytes;
-            if (!isDue()) {
+            if (sum < SMALL_BYTES || !isDue()) {
                 return;
             }
             if (sum <= totalBytes) {
@@ -100,12 +105,13 @@ public final class ProgressReporter implements ByteMeters {
     }
 
     /** Begins a pass over keys, which is shown if it is slow. The result takes each key. */
-    public <K> Consumer<K> keys(String activity, long total) {
-        long[] done = {0};
-        return _ -> {
-            done[0]++;
-            if (isDue()) {
-                show(done[0], total, activity + " key " + done[0] + " of " + total);
+    public <K> Consumer<K> keys(String activity, long total, ToLongFunction<K> bytes) {
+        long[] done = {0, 0};
+        return key -> {
+            long keys = ++done[0];
+            done[1] += bytes.applyAsLong(key);
+            if ((keys >= SMALL_KEYS || done[1] >= SMALL_KEY_BYTES) && isDue()) {
+                show(keys, total, activity + " key " + keys + " of " + total);
             }
         };
     }
@@ -125,8 +131,12 @@ public final class ProgressReporter implements ByteMeters {
     }
 
     /** Erases the bar, so that other output can use the line, and starts the delay again. */
-    synchronized void giveWay() {
+    public synchronized void giveWay() {
         due = null;
+        erase();
+    }
+
+    private void erase() {
         if (drawn) {
             err.print(BACK + CLEAR_REST);
             err.flush();

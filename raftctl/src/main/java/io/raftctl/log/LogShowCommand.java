@@ -241,6 +241,7 @@ sealed class LogShowCommand extends Verb permits LogTailCommand {
         }
         long end = Math.min(log.lastIndex(), end());
         long first = list(log, firstToRead(log, stats), end, () -> source.nowMs(probe), rows);
+        globals().progress().giveWay();
         LogFailover failover = new LogFailover(globals(), probe, node);
         while (follow.isSet()) {
             explainMissingCallers(rows);
