@@ -264,6 +264,15 @@ final class Daemon {
                 .whenComplete((_, _) -> action.run());
     }
 
+    /** Gives the peers the last events, which say why this node leaves, and closes the links. */
+    private void leave(Runnable then) {
+        assembly.recorder().journal().shared().close();
+        afterJournal(() -> loop.execute(() -> {
+            links.leave();
+            then.run();
+        }));
+    }
+
     /**
      * Checks whether this node is a copy of one that runs elsewhere ({@link CopyCheck}). The future
      * completes when the node may {@link #open}.
@@ -339,7 +348,7 @@ final class Daemon {
         }
         if (node.isRemoved()) {
             nodeLoop.stop();
-            fatal.accept(ExitException.removed(config));
+            leave(() -> fatal.accept(ExitException.removed(config)));
         }
     }
 
@@ -490,11 +499,10 @@ final class Daemon {
             nodeLoop.stop();
             clients.close();
             etcd.close();
-            links.close();
             access.audit().flush();
             assembly.tracer().flush();
             assembly.recorder().journal().close();
-            afterJournal(() -> disk.execute(() -> {
+            leave(() -> disk.execute(() -> {
                 storage.close();
                 stopped.complete(null);
             }));

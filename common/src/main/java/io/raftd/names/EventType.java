@@ -44,11 +44,24 @@ public enum EventType implements Named {
     CLOCK_JUMPED,
     AUTOPILOT,
     REQUESTED,
+    EVENTS_COPIED,
     UNKNOWN;
 
     /** Returns whether such an event is part of an election, or can cause one. */
     public boolean concernsElections() {
         return compareTo(EVENTS_DROPPED) <= 0;
+    }
+
+    /**
+     * Returns whether every member keeps a copy of such an event, so that it outlives its node. The
+     * others are frequent, and explain no election.
+     */
+    public boolean isShared() {
+        return switch (this) {
+            case SNAPSHOT_TAKEN, SNAPSHOT_SENT, SLOW_WRITE, ACCESS, ACCESS_DROPPED, EVENTS_COPIED ->
+                false;
+            default -> true;
+        };
     }
 
     /** Returns the types that this version of raftd writes. */

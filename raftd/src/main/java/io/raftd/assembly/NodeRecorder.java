@@ -36,9 +36,6 @@ public final class NodeRecorder {
     /** The damage to a snapshot that this start has mended without an alarm, or "". */
     private final String mended;
 
-    /** The node's latest term, for use by other threads. */
-    private volatile long term;
-
     NodeRecorder(StoredData stored, NodeSetup setup, NodeResources resources, NodeHost host) {
         journal = new EventJournal(
                 stored.opened().recovered().self(),
@@ -48,6 +45,7 @@ public final class NodeRecorder {
                 host::wallTimeMs);
         Duration timeout = Duration.ofNanos(setup.options().settings().electionTimeout());
         journal.recall();
+        resources.network().carry(journal.shared());
         quorum = new QuorumRecorder(this::record, timeout.toMillis());
         contact = new ContactRecorder(journal.trouble(), timeout.toMillis());
         warnings = new OperatorWarnings(new SlowDiskDetector(resources.fsyncs(), timeout), disk);
@@ -64,7 +62,7 @@ public final class NodeRecorder {
 
     /** Records an event in the current term. Any thread may call this. */
     public void record(EventType type, Map<String, ?> fields) {
-        journal.record(type, term, fields);
+        journal.record(type, fields);
     }
 
     /** Records the failure that ends the node. Any thread may call this. */
@@ -88,7 +86,7 @@ public final class NodeRecorder {
     }
 
     void afterTurn(Node node) {
-        term = node.term();
+        journal.enter(node.term());
         if (node.isRemoved()) {
             record(EventType.REMOVED, Map.of());
         }

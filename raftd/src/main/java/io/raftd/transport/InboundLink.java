@@ -7,7 +7,6 @@ import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.raft.model.ReplicaId;
-
 import java.io.IOException;
 
 /**
@@ -86,7 +85,9 @@ final class InboundLink {
         }
         try {
             if (kind == FrameKind.MESSAGE && frame.header().length == 0) {
-                return new Input.Reported(from, HealthCodec.decode(frame));
+                return new Input.Reported(
+                        from,
+                        HealthCodec.decode(frame, offer -> links.exchange().received(from, offer)));
             }
             return kind == FrameKind.BOOTSTRAP
                     ? new Input.ReceivedBootstrap(BootstrapCodec.decode(frame, from, address))

@@ -2,12 +2,12 @@ package io.raftd.transport;
 
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.BootstrapMessage;
+import io.raftd.node.port.EventExchange;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.node.port.PeerHealth;
 import io.raftd.node.port.Transport;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameException;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Hello.Purpose;
@@ -80,6 +80,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
 
     private BooleanSupplier claimed = () -> false;
     private AcknowledgementTimer timer = AcknowledgementTimer.NONE;
+    private EventExchange exchange = EventExchange.NONE;
     private boolean open;
     private boolean closed;
     private @Nullable Advice refusal;
@@ -154,6 +155,15 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
 
     AcknowledgementTimer timer() {
         return timer;
+    }
+
+    @Override
+    public void carry(EventExchange next) {
+        exchange = next;
+    }
+
+    EventExchange exchange() {
+        return exchange;
     }
 
     /**
@@ -250,16 +260,19 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
 
     private void reportHealth() {
         NodeStatus.Alarms alarms = local.status().get().alarms();
-        Frame health = HealthCodec.encode(PeerHealth.of(
+        PeerHealth health = PeerHealth.of(
                 alarms.diskStalledMs() > 0,
                 alarms.fsyncTime(),
                 alarms.capacity(),
                 problems().keySet(),
-                connections()));
+                connections());
         peers.forEach((peer, link) -> {
             // A leader that has moved hears this node only over the link for its answers.
             PeerLink callBack = callBacks.link(peer);
-            (link.isReady() || callBack == null ? link : callBack).report(health);
+            PeerLink route = link.isReady() || callBack == null ? link : callBack;
+            if (route.isReady()) {
+                route.report(HealthCodec.encode(health, exchange.offerTo(peer)));
+            }
         });
     }
 
@@ -411,6 +424,12 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         bootstrapLinks.tick();
         callBacks.tick();
         joinLinks.tick();
+    }
+
+    /** Sends the peers this node's last events, and closes the links. */
+    public void leave() {
+        reportHealth();
+        close();
     }
 
     @Override

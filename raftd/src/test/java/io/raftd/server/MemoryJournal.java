@@ -2,7 +2,6 @@ package io.raftd.server;
 
 import io.raftd.node.port.Journal;
 import io.raftd.node.port.JournalPage;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,11 +13,12 @@ public final class MemoryJournal implements Journal {
     boolean failing;
 
     @Override
-    public void append(byte[] event) throws IOException {
+    public long append(byte[] event) throws IOException {
         if (failing) {
             throw new IOException("no space left");
         }
         events.add(event);
+        return events.size();
     }
 
     @Override

@@ -420,11 +420,29 @@ final class Incarnation implements NodeHost {
 
             @Override
             public void close() {
-                dead = true;
-                background.forEach(SimDisk::die);
-                disk.execute(() -> closeStorage(ended));
+                if (sockets == null) {
+                    exit(ended);
+                } else {
+                    assembly.recorder()
+                            .journal()
+                            .written()
+                            .thenRun(() -> schedule(() -> leave(ended), 0));
+                }
             }
         }));
+    }
+
+    private void leave(Runnable ended) {
+        assembly.recorder().journal().shared().close();
+        sockets().links().leave();
+        sockets().closeAll();
+        exit(ended);
+    }
+
+    private void exit(Runnable ended) {
+        dead = true;
+        background.forEach(SimDisk::die);
+        disk.execute(() -> closeStorage(ended));
     }
 
     /**

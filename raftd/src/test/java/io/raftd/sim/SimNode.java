@@ -416,6 +416,11 @@ public final class SimNode {
         }
     }
 
+    /** Simulates SIGTERM in a run with an operator, in which no restart follows. */
+    public void stop() {
+        stop(() -> {});
+    }
+
     /** Kills the process if it is shutting down. */
     void killIfStopping() {
         if (process != null && process.isStopping()) {
@@ -600,7 +605,9 @@ public final class SimNode {
         process = null;
         if (failure == null) {
             note("has stopped");
-            startLater();
+            if (!world.isOperated()) {
+                startLater();
+            }
         } else {
             stopped(failure, false);
         }

@@ -93,7 +93,7 @@ final class BetweenElections {
         }
         // No later leader is known, so the former one may still lead. Report an outage only if its
         // loss is certain, or if every voter whose journal is available has lost contact with it.
-        Stream<String> withJournal = loss.voters.stream().filter(coverage.nodes()::contains);
+        Stream<String> withJournal = loss.voters.stream().filter(coverage::isCurrent);
         return loss.isCertain() || !missedBy.isEmpty() && withJournal.allMatch(missedBy::contains);
     }
 

@@ -8,6 +8,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,14 +29,16 @@ public record ElectionHistory(
         List<HealedSplit> healedSplits) {
     /**
      * Reconstructs the history from journal events. They may come from any of the nodes, in any
-     * order.
+     * order, and with the copies that those nodes keep.
      */
-    public static ElectionHistory read(Collection<NodeEvent> events) {
+    public static ElectionHistory read(Collection<NodeEvent> journals) {
+        List<NodeEvent> events = JournalCopies.merged(journals);
         NavigableMap<Long, TermEvents> terms = new TreeMap<>();
         for (NodeEvent e : EventOrder.ordered(events)) {
             terms.computeIfAbsent(e.term(), TermEvents::new).add(e);
         }
-        JournalCoverage coverage = new JournalCoverage(terms);
+        JournalCoverage coverage = new JournalCoverage(
+                terms, journals.stream().map(NodeEvent::node).collect(Collectors.toSet()));
         List<WonElection> elections = terms.values().stream()
                 .map(WonElection::of)
                 .filter(Objects::nonNull)

@@ -97,6 +97,7 @@ public final class EventText {
             case RESTORED ->
                 (field(e, "scope").equals("all") ? "all keys" : "a prefix")
                         + optional(" as of index ", e, "backupIndex");
+            case EVENTS_COPIED -> field(e, "count") + " of " + Phrases.and(e.texts("nodes"));
             case EVENTS_DROPPED, ACCESS_DROPPED -> field(e, "count") + " not recorded";
             default ->
                 e.fields().keySet().stream()

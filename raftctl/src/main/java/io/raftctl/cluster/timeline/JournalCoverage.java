@@ -20,6 +20,7 @@ import java.util.TreeSet;
  */
 final class JournalCoverage {
     private final NavigableMap<Long, TermEvents> terms;
+    private final Set<String> read;
     private final Map<String, Long> firstTerms = new HashMap<>();
     private final Map<String, Long> lastTerms = new HashMap<>();
     private final Map<String, Long> firstStarts = new HashMap<>();
@@ -38,7 +39,9 @@ final class JournalCoverage {
      */
     private final List<NavigableMap<Long, JournalSpan>> spans = new ArrayList<>();
 
-    JournalCoverage(NavigableMap<Long, TermEvents> terms) {
+    /** {@code read} has the nodes whose own journal was read, and not only a copy of it. */
+    JournalCoverage(NavigableMap<Long, TermEvents> terms, Set<String> read) {
+        this.read = read;
         this.terms = terms;
         Map<String, List<NodeEvent>> journals = new HashMap<>();
         for (TermEvents term : terms.values()) {
@@ -90,6 +93,11 @@ final class JournalCoverage {
         return last != null
                 && !last.getValue().voters().contains(voter)
                 && !last.getValue().leaving().contains(voter);
+    }
+
+    /** Returns whether the node's journal is known to its end. A copy may stop short of that. */
+    boolean isCurrent(String node) {
+        return read.contains(node);
     }
 
     /** Returns the nodes that have a journal. */

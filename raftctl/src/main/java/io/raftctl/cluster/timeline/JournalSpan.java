@@ -33,14 +33,14 @@ final class JournalSpan {
     private final List<NodeEvent> events;
     private final NavigableMap<Long, Long> followed = new TreeMap<>();
 
-    private long memberSinceMs = Long.MAX_VALUE;
-
     /**
-     * Whether a voter and a learner both had this node's id, keyed by the time of each
-     * configuration change. Two members share an id after a voter has lost its disk: the restarted
-     * node joins as a learner, and later replaces the voter.
+     * Whether the node was the member of its name, keyed by the time of each change. It is not
+     * while it waits to be added. Nor is it while a voter and a learner share its id: after a voter
+     * has lost its disk, the restarted node joins as a learner, and later replaces the voter.
      */
-    private final NavigableMap<Long, Boolean> sharesId = new TreeMap<>();
+    private final NavigableMap<Long, Boolean> isMember = new TreeMap<>();
+
+    private boolean waits = true;
 
     private JournalSpan(List<NodeEvent> events, boolean jumped) {
         this.events = events;
@@ -78,13 +78,16 @@ final class JournalSpan {
     }
 
     private void read(NodeEvent e) {
-        if (e.term() > 0 || e.is(EventType.CONFIG_CHANGED)) {
-            memberSinceMs = Math.min(memberSinceMs, e.timeMs());
-        }
         if (e.is(EventType.CONFIG_CHANGED)) {
-            sharesId.put(e.timeMs(), e.voters().contains(node) && e.learners().contains(node));
+            isMember.put(e.timeMs(), !e.voters().contains(node) || !e.learners().contains(node));
+            waits = false;
+        } else if (e.is(EventType.STARTED) && e.term() == 0) {
+            isMember.put(e.timeMs(), false);
+            waits = true;
+        } else if (e.term() > 0 && waits) {
+            isMember.put(e.timeMs(), true);
+            waits = false;
         }
-
         if ((e.is(EventType.LEADER_CHANGED) || e.is(EventType.LEADER_ELECTED))
                 && e.leader() != null) {
             followed.putIfAbsent(e.term(), e.timeMs());
@@ -100,18 +103,12 @@ final class JournalSpan {
 
     /**
      * Returns whether the span shows what this member was doing at {@code timeMs}. For that, the
-     * span must have events from before and after that time, and the node must have joined the
-     * cluster by then.
-     *
-     * <p>The result is also false while a voter that has lost its disk and the learner that will
-     * replace it share the node's id. The journal is then the learner's, and says nothing about the
-     * voter.
+     * span must have events from before and after that time, and the node must have been the member
+     * of its name.
      */
     boolean covers(long timeMs) {
-        Map.Entry<Long, Boolean> shared = sharesId.floorEntry(timeMs);
-        return memberSinceMs <= timeMs
-                && timeMs <= last().timeMs()
-                && (shared == null || !shared.getValue());
+        Map.Entry<Long, Boolean> member = isMember.floorEntry(timeMs);
+        return member != null && member.getValue() && timeMs <= last().timeMs();
     }
 
     private NodeEvent last() {

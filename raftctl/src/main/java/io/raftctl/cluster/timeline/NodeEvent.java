@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param term the Raft term that the event belongs to
  * @param fields the type-specific fields, in order. A value is a String, a Long, a Boolean, a list
  *     of strings or null.
+ * @param copies for {@code events_copied}, the other members' events that the node has stored
  */
 public record NodeEvent(
         long timeMs,
@@ -30,9 +32,24 @@ public record NodeEvent(
         long seq,
         String type,
         long term,
-        Map<String, @Nullable Object> fields) {
+        Map<String, @Nullable Object> fields,
+        List<Copy> copies) {
+    /** Another member's event, and the disk on which that member recorded it. */
+    public record Copy(UUID disk, NodeEvent event) {}
+
     public NodeEvent {
         fields = Collections.unmodifiableMap(new LinkedHashMap<>(fields));
+        copies = List.copyOf(copies);
+    }
+
+    public NodeEvent(
+            long timeMs,
+            String node,
+            long seq,
+            String type,
+            long term,
+            Map<String, @Nullable Object> fields) {
+        this(timeMs, node, seq, type, term, fields, List.of());
     }
 
     public EventType kind() {
@@ -59,6 +76,10 @@ public record NodeEvent(
      */
     NodeEvent at(long otherMs) {
         return otherMs == timeMs ? this : new NodeEvent(otherMs, node, seq, type, term, fields);
+    }
+
+    NodeEvent numbered(long otherSeq) {
+        return new NodeEvent(timeMs, node, otherSeq, type, term, fields);
     }
 
     /**

@@ -41,7 +41,9 @@ final class NodeIntervals {
             if (e.is(EventType.STARTED)) {
                 List.copyOf(open.keySet()).forEach(kind -> close(kind, e));
                 if (previous.seq() < e.seq()) {
-                    add(new Fault(absence, previous.timeMs(), e.timeMs()));
+                    // The copy of a lost journal may end while its node was still running.
+                    boolean unknown = absence == Kind.DOWN && e.term() == 0 && previous.term() > 0;
+                    add(new Fault(unknown ? Kind.SILENT : absence, previous.timeMs(), e.timeMs()));
                 }
                 absence = Kind.DOWN;
             } else if (e.is(EventType.STOPPING)) {

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param clusterId the last cluster that a poll has found, or null
  * @param nodes the nodes, sorted by id
  * @param events the latest events that the nodes reported, oldest first: up to {@link #EVENTS} that
- *     explain elections, and as many others
+ *     explain elections, as many others, and those that hold copies
  * @param history the elections and outages in {@code events}
  * @param samples the last {@link #SAMPLES} performance samples and about one a second of the hour
  *     before, oldest first
@@ -67,6 +67,10 @@ public record DashboardState(
     private static final long HOUR_MS = 3_600_000;
     private static final long THINNED_MS = 900;
     public static final int EVENTS = 2000;
+
+    /** Several nodes have a copy of each event. */
+    private static final int COPIES = 4 * EVENTS;
+
     public static final int SAMPLES = 700;
 
     /** The frequent events that neither begin nor end an interval of the history. */
@@ -262,10 +266,15 @@ public record DashboardState(
         List<NodeEvent> all = last(events, more, Integer.MAX_VALUE);
         int elections = 0;
         int others = 0;
+        int copies = 0;
         for (int i = all.size() - 1; i >= 0; i--) {
-            int count = all.get(i).explainsElections() ? ++elections : ++others;
-            if (count <= EVENTS) {
-                kept.addFirst(all.get(i));
+            NodeEvent e = all.get(i);
+            copies += e.copies().size();
+            boolean fits = e.copies().isEmpty()
+                    ? (e.explainsElections() ? ++elections : ++others) <= EVENTS
+                    : copies <= COPIES;
+            if (fits) {
+                kept.addFirst(e);
             }
         }
         return List.copyOf(kept);

@@ -7,6 +7,7 @@ import io.raftctl.cluster.timeline.FoldedEvent;
 import io.raftctl.cluster.timeline.HealedSplit;
 import io.raftctl.cluster.timeline.NodeEvent;
 import io.raftctl.dashboard.canvas.CellStyle;
+import io.raftd.names.EventType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,6 +22,7 @@ record EventLine(FoldedEvent folded, @Nullable HealedSplit split) implements Vie
     /** Returns a row for each healed split and for the other events, oldest first. */
     static List<EventLine> of(List<NodeEvent> events, List<HealedSplit> splits) {
         List<NodeEvent> others = events.stream()
+                .filter(e -> !e.is(EventType.EVENTS_COPIED))
                 .filter(e -> splits.stream().noneMatch(split -> split.includes(e)))
                 .toList();
         List<EventLine> lines = new ArrayList<>();

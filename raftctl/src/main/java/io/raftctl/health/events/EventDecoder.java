@@ -2,6 +2,7 @@ package io.raftctl.health.events;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.raftctl.cluster.timeline.NodeEvent;
+import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.JournalEvent;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,10 @@ public final class EventDecoder {
 
     /** Serializes an event. */
     public static byte[] bytes(NodeEvent event) {
+        return wire(event).build().toByteArray();
+    }
+
+    private static JournalEvent.Builder wire(NodeEvent event) {
         JournalEvent.Builder wire = JournalEvent.newBuilder()
                 .setSeq(event.seq())
                 .setNode(event.node())
@@ -23,7 +28,10 @@ public final class EventDecoder {
                 .setTerm(event.term())
                 .setType(event.type());
         event.fields().forEach((name, value) -> wire.addFields(field(name, value)));
-        return wire.build().toByteArray();
+        event.copies()
+                .forEach(copy ->
+                        wire.addCopies(wire(copy.event()).setDisk(Uuids.bytes(copy.disk()))));
+        return wire;
     }
 
     /** Deserializes an event. Returns null if the bytes are invalid. */
@@ -44,8 +52,18 @@ public final class EventDecoder {
     static NodeEvent toNodeEvent(JournalEvent event, long seq) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         event.getFieldsList().forEach(field -> fields.put(field.getName(), value(field)));
+        List<NodeEvent.Copy> copies = event.getCopiesList().stream()
+                .map(copy -> new NodeEvent.Copy(
+                        Uuids.uuid(copy.getDisk()), toNodeEvent(copy, copy.getSeq())))
+                .toList();
         return new NodeEvent(
-                event.getTimeMs(), event.getNode(), seq, event.getType(), event.getTerm(), fields);
+                event.getTimeMs(),
+                event.getNode(),
+                seq,
+                event.getType(),
+                event.getTerm(),
+                fields,
+                copies);
     }
 
     private static JournalEvent.Field field(String name, @Nullable Object value) {

@@ -74,7 +74,9 @@ public final class EventsCommand extends Verb {
             String id = nodeAmong(found);
             Predicate<NodeEvent> shown = event -> span.has(event.timeMs())
                     && (id == null || id.equals(event.node()))
-                    && (types.isEmpty() || types.contains(event.type()));
+                    && (types.isEmpty()
+                            ? !event.is(EventType.EVENTS_COPIED)
+                            : types.contains(event.type()));
             List<NodeEvent> all =
                     EventOrder.ordered(found).stream().filter(shown).toList();
             List<NodeEvent> rows = all.subList(Math.max(0, all.size() - last.get()), all.size());

@@ -10,10 +10,10 @@ import java.io.IOException;
  */
 public interface Journal extends AutoCloseable {
     /**
-     * Appends an event with the next sequence number. If this fails, no part of the event is
-     * stored, and later appends may still succeed.
+     * Appends an event with the next sequence number, and returns that number. If this fails, no
+     * part of the event is stored, and later appends may still succeed.
      */
-    void append(byte[] event) throws IOException;
+    long append(byte[] event) throws IOException;
 
     /**
      * Returns the events whose sequence numbers are greater than {@code after}, oldest first. Their

@@ -38,6 +38,21 @@ final class EventFields {
         return fields.event;
     }
 
+    /** Wraps the copies of other members' events in one event of this node. */
+    static JournalEvent.Builder copies(long term, List<JournalEvent> copies) {
+        return new EventFields(EventType.EVENTS_COPIED, term)
+                .put("count", copies.size())
+                .put(
+                        "nodes",
+                        copies.stream()
+                                .map(JournalEvent::getNode)
+                                .distinct()
+                                .sorted()
+                                .toList())
+                .event
+                .addAllCopies(copies);
+    }
+
     /**
      * Converts an event from the Raft core.
      *

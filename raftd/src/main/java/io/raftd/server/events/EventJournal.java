@@ -41,7 +41,7 @@ public final class EventJournal implements Consumer<Event> {
 
     private static final int MAX_READS = 16;
 
-    /** How many of the newest events a start searches for recent trouble. */
+    /** How many of the newest events a start reads again. */
     private static final int RECALLED = 2000;
 
     private final ReplicaId self;
@@ -51,6 +51,7 @@ public final class EventJournal implements Consumer<Event> {
     private final LongSupplier wallClock;
     private final RepeatedEvents repeats = new RepeatedEvents();
     private final RecentTrouble trouble = new RecentTrouble();
+    private final SharedEvents shared;
     private final AtomicLong waiting = new AtomicLong();
     private final AtomicLong dropped = new AtomicLong();
     private final AtomicLong droppedTotal = new AtomicLong();
@@ -58,6 +59,9 @@ public final class EventJournal implements Consumer<Event> {
 
     /** Whether the last write failed. Only the writer thread uses this field. */
     private boolean failing;
+
+    /** The node's latest term, for use by other threads. */
+    private volatile long term;
 
     /** The level of the last configuration, or more than any while there was none. */
     private int featureLevel = Integer.MAX_VALUE;
@@ -80,6 +84,7 @@ public final class EventJournal implements Consumer<Event> {
         this.journal = journal;
         this.writer = writer;
         this.loop = loop;
+        shared = new SharedEvents(self, copies -> add(EventFields.copies(term, copies)));
     }
 
     /** Records an event from the Raft core. Call this method only on the event loop. */
@@ -106,12 +111,23 @@ public final class EventJournal implements Consumer<Event> {
         add(EventFields.of(type, term, values));
     }
 
+    /** Records an event in the node's current term. Any thread may call this method. */
+    public void record(EventType type, Map<String, ?> values) {
+        record(type, term, values);
+    }
+
+    /** Notes the node's current term. */
+    public void enter(long current) {
+        term = current;
+    }
+
     /**
      * Records the state with which the node starts, so that the journal shows each restart.
      *
      * @param notes the repairs that were made when the data directory was opened
      */
     public void started(NodeStatus now, String version, List<String> notes) {
+        term = now.term();
         Configuration members = now.membership().configuration();
         featureLevel = members == null ? featureLevel : members.featureLevel();
         Snapshot snapshot = now.snapshots().newest();
@@ -125,7 +141,7 @@ public final class EventJournal implements Consumer<Event> {
         values.put("lastTerm", now.log().lastTerm());
         values.put("snapshotIndex", snapshot == null ? null : snapshot.index());
         values.put("notes", notes);
-        record(EventType.STARTED, now.term(), values);
+        record(EventType.STARTED, values);
     }
 
     /** Returns the summary of the recent events. */
@@ -133,40 +149,54 @@ public final class EventJournal implements Consumer<Event> {
         return trouble;
     }
 
+    /** Returns the events that this node exchanges with the other members. */
+    public SharedEvents shared() {
+        return shared;
+    }
+
     /**
-     * Adds the events of earlier runs to {@link #trouble}. Call this before any event is recorded.
+     * Adds the events of earlier runs to {@link #trouble} and {@link #shared}. Call this before any
+     * event is recorded.
      */
     public void recall() {
         writer.execute(() -> {
             try {
-                long last = journal.read(Long.MAX_VALUE - 1, 0).lastSeq();
-                for (JournalPage.Item item : journal.read(
-                                Math.max(0, last - RECALLED), (int) MAX_WAITING)
-                        .items()) {
-                    trouble.accept(JournalEvent.newBuilder()
-                            .mergeFrom(item.event())
-                            .setSeq(item.seq())
-                            .build());
-                }
+                recallAfter(Math.max(0, journal.read(Long.MAX_VALUE - 1, 0).lastSeq() - RECALLED));
             } catch (IOException e) {
                 log.warn("cannot read the event journal: {}", FileProblem.reason(e));
             }
+            shared.open();
         });
     }
 
-    private void add(JournalEvent.Builder event) {
-        byte[] bytes = encode(event);
-        if (waiting.addAndGet(bytes.length) > MAX_WAITING) {
-            waiting.addAndGet(-bytes.length);
+    private void recallAfter(long seq) throws IOException {
+        JournalPage page = journal.read(seq, (int) MAX_WAITING);
+        for (JournalPage.Item item : page.items()) {
+            JournalEvent event = JournalEvent.newBuilder()
+                    .mergeFrom(item.event())
+                    .setSeq(item.seq())
+                    .build();
+            trouble.accept(event);
+            shared.recalled(event);
+        }
+        if (page.more()) {
+            recallAfter(page.items().getLast().seq());
+        }
+    }
+
+    private void add(JournalEvent.Builder unstamped) {
+        JournalEvent event = stamp(unstamped);
+        int bytes = event.getSerializedSize();
+        if (waiting.addAndGet(bytes) > MAX_WAITING) {
+            waiting.addAndGet(-bytes);
             dropped.incrementAndGet();
             droppedTotal.incrementAndGet();
             return;
         }
-        JournalEvent built = event.build();
         writer.execute(() -> {
-            waiting.addAndGet(-bytes.length);
-            trouble.accept(built);
-            write(bytes, built.getTerm());
+            waiting.addAndGet(-bytes);
+            trouble.accept(event);
+            write(event);
         });
     }
 
@@ -175,22 +205,24 @@ public final class EventJournal implements Consumer<Event> {
         return droppedTotal.get();
     }
 
-    private byte[] encode(JournalEvent.Builder event) {
-        return event.setNode(self.node())
-                .setTimeMs(wallClock.getAsLong())
-                .build()
-                .toByteArray();
+    private JournalEvent stamp(JournalEvent.Builder event) {
+        return event.setNode(self.node()).setTimeMs(wallClock.getAsLong()).build();
     }
 
-    private void write(byte[] event, long term) {
+    private void append(JournalEvent event) throws IOException {
+        shared.written(
+                event.toBuilder().setSeq(journal.append(event.toByteArray())).build());
+    }
+
+    private void write(JournalEvent event) {
         long gap = dropped.getAndSet(0);
         try {
             if (gap > 0) {
                 Map<String, Long> count = Map.of("count", gap);
-                journal.append(encode(EventFields.of(EventType.EVENTS_DROPPED, term, count)));
+                append(stamp(EventFields.of(EventType.EVENTS_DROPPED, event.getTerm(), count)));
                 gap = 0;
             }
-            journal.append(event);
+            append(event);
             String complaint = journal.complaint();
             if (failing || !complaint.isEmpty()) {
                 log.warn("writing the event journal again; {}", complaint);

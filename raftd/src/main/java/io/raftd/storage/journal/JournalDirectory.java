@@ -49,7 +49,7 @@ public final class JournalDirectory implements Journal {
     }
 
     @Override
-    public void append(byte[] event) throws IOException {
+    public long append(byte[] event) throws IOException {
         int bytes = JournalFormat.RECORD_HEADER + event.length;
         if (bytes > Math.min(JournalFormat.MAX_RECORD, limits.fileBytes - JournalFormat.HEADER)) {
             throw new IOException("an event of " + event.length + " bytes is too large");
@@ -62,7 +62,7 @@ public final class JournalDirectory implements Journal {
         byte[] record = JournalFormat.record(nextSeq, event);
         files.write(into.file, into.end, ByteBuffer.wrap(record));
         tail = new Tail(into.file, into.end + bytes);
-        nextSeq++;
+        return nextSeq++;
     }
 
     /** Returns whether another program has deleted or cut the file, and then closes it. */
