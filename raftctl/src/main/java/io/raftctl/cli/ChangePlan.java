@@ -41,6 +41,10 @@ public record ChangePlan(@Nullable String question, List<String> lines) {
     public boolean confirmOrPrint(Globals globals, boolean dryRun, Consumer<Json> members) {
         if (dryRun) {
             globals.output().print(Document.lines(lines, members));
+            Invocation.Listener listener = globals.invocation().listener();
+            if (listener != null) {
+                listener.planned(this);
+            }
             return false;
         }
         ask(globals);

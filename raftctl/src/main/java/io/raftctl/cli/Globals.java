@@ -276,7 +276,10 @@ public final class Globals {
     public ProgressReporter progress() {
         if (progress == null) {
             boolean terminal = console.isTerminal("STDERR");
-            boolean silent = quiet.isSet() || !terminal && format().isJson();
+            // A listener shows the output only afterwards, when the progress would be clutter.
+            boolean silent = quiet.isSet()
+                    || invocation.listener() != null
+                    || !terminal && format().isJson();
             progress = new ProgressReporter(machine(), console.err(), terminal, silent);
             if (terminal) {
                 interruptNotice.watch(progress, machine());

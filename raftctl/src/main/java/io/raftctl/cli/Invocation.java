@@ -11,6 +11,9 @@ public final class Invocation {
         /** Called for each page of text, which also goes to standard output. */
         void printed(TextPage page);
 
+        /** Called when a dry run prints its plan, which leaves out the question. */
+        void planned(ChangePlan plan);
+
         /** Called instead of printing the error. */
         void failed(Failure failure);
     }

@@ -1,7 +1,6 @@
 package io.raftctl.dashboard;
 
 import com.google.protobuf.ByteString;
-import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.dashboard.model.KeyReader;
 import io.raftctl.dashboard.model.UiEvent;
@@ -15,12 +14,6 @@ import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsException;
 import java.io.Closeable;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a cluster's keys for the dashboard, in the background. A request cancels the last of its
@@ -29,13 +22,12 @@ import org.jspecify.annotations.Nullable;
 final class ClusterKeyReader implements KeyReader, Closeable {
     private final ClusterClient client;
     private final ByteString root;
-    private final UiEventQueue answers;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private @Nullable Future<?> listing;
-    private @Nullable Future<?> reading;
+    private final LatestRequest listing;
+    private final LatestRequest reading;
 
     ClusterKeyReader(Globals globals, UiEventQueue answers) {
-        this.answers = answers;
+        listing = new LatestRequest(answers);
+        reading = new LatestRequest(answers);
         root = prefixOf(globals.clients().reach(Globals.REQUEST_TIMEOUT));
         client = globals.clients().following(Globals.REQUEST_TIMEOUT);
     }
@@ -62,8 +54,7 @@ final class ClusterKeyReader implements KeyReader, Closeable {
 
     @Override
     public void list(ByteString prefix) {
-        listing = replace(
-                listing,
+        listing.start(
                 () -> new UiEvent.KeysListed(new Listed(
                         prefix,
                         Branch.below(client, prefix, false).stream()
@@ -75,41 +66,15 @@ final class ClusterKeyReader implements KeyReader, Closeable {
 
     @Override
     public void read(ByteString key) {
-        reading = replace(
-                reading,
+        reading.start(
                 () -> new UiEvent.KeyRead(new Read(key, KeyStory.read(client, key), null)),
                 error -> new UiEvent.KeyRead(new Read(key, null, error)));
     }
 
-    private Future<?> replace(
-            @Nullable Future<?> last, Supplier<UiEvent> work, Function<String, UiEvent> failed) {
-        if (last != null) {
-            last.cancel(true);
-        }
-        return threads.submit(() -> {
-            try {
-                answers.put(answer(work, failed));
-            } catch (InterruptedException cancelled) {
-                Thread.currentThread().interrupt();
-            } catch (RuntimeException e) {
-                answers.fail(e);
-            }
-        });
-    }
-
-    private static UiEvent answer(Supplier<UiEvent> work, Function<String, UiEvent> failed) {
-        try {
-            return work.get();
-        } catch (Failure e) {
-            return failed.apply(e.reason());
-        } catch (OutOfMemoryError e) {
-            return failed.apply("raftctl's heap is too small for them");
-        }
-    }
-
     @Override
     public void close() {
-        threads.shutdownNow();
+        listing.cancel();
+        reading.cancel();
         client.close();
     }
 }

@@ -68,10 +68,12 @@ public final class DashboardCommand extends Verb {
                 The first line says whether all is well and how many more voters can fail. Nine
                 views show the nodes, elections, network, log, events, speed, locks, keys and
                 clients.
-                Press ? to list the keyboard shortcuts, and q to quit. Six keys change the cluster:
-                T transfers leadership, S takes a snapshot, I installs one, A adds a member, R
-                removes one, and X replaces one. Before each change, the dashboard shows the
-                expected effect and asks for confirmation.
+                Press ? to list the keyboard shortcuts, and q to quit. In the Log view, / searches
+                the whole log. Seven keys change the cluster: T transfers leadership, S takes a
+                snapshot, I installs one, A adds a member, R removes one, X replaces one, and U
+                undoes a write. Before each change, the dashboard shows the expected effect and asks
+                for confirmation.
+
                 A node counts as unreachable if it does not answer within --timeout (default 2s).
 
                 With --once, the dashboard prints one screen and needs no terminal. It then exits

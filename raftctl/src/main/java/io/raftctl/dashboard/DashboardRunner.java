@@ -7,6 +7,7 @@ import io.raftctl.dashboard.model.Action;
 import io.raftctl.dashboard.model.ActionRunner;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.KeyReader;
+import io.raftctl.dashboard.model.LogReader;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.terminal.DashboardTerminal;
@@ -43,11 +44,13 @@ final class DashboardRunner {
         UiEventQueue queue = new UiEventQueue();
         try (VerbActionRunner actions = new VerbActionRunner(globals, queue, ACTION_TIMEOUT);
                 ClusterKeyReader keys = keys(queue);
+                ClusterLogReader log =
+                        options.replayed() ? null : new ClusterLogReader(globals, queue);
                 PollSource polls = source;
                 DashboardTerminal terminal =
                         DashboardTerminal.open(console.in(), console.out(), queue)) {
             Dashboard dashboard =
-                    dashboard(options.readonly() ? new ReportsOnly(actions) : actions, keys);
+                    dashboard(options.readonly() ? new ReportsOnly(actions) : actions, keys, log);
             if (!mouse) {
                 dashboard.toggleMouse();
             }
@@ -74,7 +77,7 @@ final class DashboardRunner {
     void printOnce(Stream<Poll> polls, int columns, int rows) {
         UiEventQueue answers = new UiEventQueue();
         try (ClusterKeyReader keys = view == KEYS_VIEW ? keys(answers) : null) {
-            Dashboard dashboard = dashboard(new NoActions(), keys);
+            Dashboard dashboard = dashboard(new NoActions(), keys, null);
             polls.forEach(each -> dashboard.on(new UiEvent.Polled(each)));
             if (keys != null) {
                 answers.next(ACTION_TIMEOUT.toMillis()).forEach(dashboard::on);
@@ -91,8 +94,9 @@ final class DashboardRunner {
         return options.replayed() ? null : new ClusterKeyReader(globals, answers);
     }
 
-    private Dashboard dashboard(ActionRunner actions, @Nullable KeyReader keys) {
-        Dashboard dashboard = new Dashboard(options, actions, keys);
+    private Dashboard dashboard(
+            ActionRunner actions, @Nullable KeyReader keys, @Nullable LogReader log) {
+        Dashboard dashboard = new Dashboard(options, actions, keys, log);
         dashboard.show(view - 1);
         return dashboard;
     }

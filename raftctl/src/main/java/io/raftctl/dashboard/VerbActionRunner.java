@@ -1,5 +1,6 @@
 package io.raftctl.dashboard;
 
+import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Console;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.GeneralSteps;
@@ -110,7 +111,7 @@ final class VerbActionRunner implements ActionRunner, Closeable {
 
     private void submit(Globals parent, Action action, boolean planned) {
         Results results = new Results();
-        if (action instanceof Action.Messages) {
+        if (lastsWhileWanted(action, planned)) {
             followed = results;
         }
         try {
@@ -122,9 +123,15 @@ final class VerbActionRunner implements ActionRunner, Closeable {
                     ErrorCode.BUSY.exit(),
                     List.of(),
                     List.of(),
+                    null,
                     new Problem(ErrorCode.BUSY.cause(), List.of()));
             answers.offer(new UiEvent.Answered(busy));
         }
+    }
+
+    /** Returns whether a command has no timeout, and ends with {@link #stopFollowing}. */
+    private static boolean lastsWhileWanted(Action action, boolean planned) {
+        return action instanceof Action.Messages || action instanceof Action.Undo && planned;
     }
 
     private void run(Globals parent, Action action, boolean planned, Results results) {
@@ -132,11 +139,12 @@ final class VerbActionRunner implements ActionRunner, Closeable {
         VerbThread verb = new VerbThread(() -> run(parent, results, words));
         verb.start();
         try {
-            if (action instanceof Action.Messages && follow(action, verb, results)) {
+            if (lastsWhileWanted(action, planned) && follow(action, verb, results)) {
                 abort(verb);
                 return;
             }
-            verb.join(timeout.toMillis());
+            // An undo takes longer the older its entry is, and gives up by itself if it stalls.
+            verb.join(action instanceof Action.Undo ? 0 : timeout.toMillis());
             if (verb.isAlive()) {
                 verb.interrupt();
                 verb.join(EXIT_TIMEOUT.toMillis());
@@ -151,11 +159,11 @@ final class VerbActionRunner implements ActionRunner, Closeable {
         }
     }
 
-    /** Passes on the output as it grows. Returns false if the command ends while it is wanted. */
+    /** Passes on messages as they come. Returns false if the command ends while it is wanted. */
     private boolean follow(Action action, VerbThread verb, Results results)
             throws InterruptedException {
         for (int shown = 0; followed == results && verb.isAlive(); verb.join(FOLLOW_MS)) {
-            if (results.output.size() != shown) {
+            if (action instanceof Action.Messages && results.output.size() != shown) {
                 shown = results.keepEnd();
                 answers.put(new UiEvent.Answered(results.answer(action, true, 0)));
             }
@@ -188,11 +196,17 @@ final class VerbActionRunner implements ActionRunner, Closeable {
     private static final class Results implements Invocation.Listener {
         private final ByteArrayOutputStream output = new ByteArrayOutputStream();
         private List<TextPage.Line> page = List.of();
+        private @Nullable String question;
         private @Nullable Failure failure;
 
         @Override
         public synchronized void printed(TextPage printed) {
             page = printed.lines();
+        }
+
+        @Override
+        public synchronized void planned(ChangePlan plan) {
+            question = plan.question();
         }
 
         @Override
@@ -206,7 +220,7 @@ final class VerbActionRunner implements ActionRunner, Closeable {
                     : new Problem(
                             TerminalText.escape(failure.reason()),
                             failure.reword(GeneralSteps.RUN_AGAIN, "try again").explanation());
-            return new Answer(action, planned, exit, lines(), page, problem);
+            return new Answer(action, planned, exit, lines(), page, question, problem);
         }
 
         /** Drops the oldest lines of a long output, and returns the size of the rest. */
@@ -272,6 +286,8 @@ final class VerbActionRunner implements ActionRunner, Closeable {
                 words.addAll(List.of("member", "remove"));
                 names.add(remove.id());
             }
+            case Action.Undo undo ->
+                words.addAll(List.of("undo", "--index", Long.toString(undo.index())));
             case Action.Report report -> {
                 return Stream.concat(
                                 words(report).stream(),

@@ -17,6 +17,9 @@
  * <p>A {@code Poll} carries the first two forms from the polling thread to the UI thread. The
  * screens format the dashboard state and keep no copy of it.
  *
+ * <p>Keys and older log entries are no part of a poll, and so of no recording. The screens ask a
+ * {@code KeyReader} or a {@code LogReader} for them, and the answers come back as events.
+ *
  * <p>Each subpackage depends only on the subpackages after it in this list: {@code terminal},
  * {@code ui}, {@code popup}, {@code view}, {@code canvas}, {@code model}.
  */

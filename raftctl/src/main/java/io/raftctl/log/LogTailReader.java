@@ -193,7 +193,8 @@ public final class LogTailReader {
         return lines;
     }
 
-    private static Line line(LogEntry entry) {
+    /** Returns an entry as the dashboard keeps it. */
+    public static Line line(LogEntry entry) {
         String by = entry.by();
         return new Line(
                 entry.index(),

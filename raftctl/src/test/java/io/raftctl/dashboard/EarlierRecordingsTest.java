@@ -83,7 +83,7 @@ class EarlierRecordingsTest {
     private static void answer(Replay replay, String scene, Action action, boolean planned) {
         List<String> output = Objects.requireNonNull(replay.index.outputs().get(scene));
         replay.dashboard.on(new UiEvent.Answered(
-                new ActionRunner.Answer(action, planned, 0, output, List.of(), null)));
+                new ActionRunner.Answer(action, planned, 0, output, List.of(), null, null)));
     }
 
     private void capture(Replay replay, String name) {

@@ -40,7 +40,7 @@ final class Replay {
         index = RecordedScenes.load(name);
         polls = RecordedScenes.polls(name);
         dashboard = new Dashboard(
-                new DashboardOptions(false, false, color, null, 1000, null), actions, keys);
+                new DashboardOptions(false, false, color, null, 1000, null), actions, keys, null);
     }
 
     Replay until(String scene) {

@@ -192,6 +192,7 @@ class VerbActionRunnerTest {
                 .isEqualTo("member add --learner --dry-run -- n4 h:1");
         assertThat(line(new Action.Add("n4", "h:1", false), false))
                 .isEqualTo("member add --yes -- n4 h:1");
+        assertThat(line(new Action.Undo(7), true)).isEqualTo("undo --index 7 --dry-run");
         assertThat(line(new Action.Remove("n4"), false)).isEqualTo("member remove --yes -- n4");
         assertThat(line(new Action.Replace("n3", "n4", "h:1"), false))
                 .isEqualTo("member replace --yes -- n3 n4 h:1");

@@ -97,6 +97,43 @@ class DashboardIT {
         }
     }
 
+    @Test
+    void findsAnOldDeletionAndUndoesIt() throws IOException {
+        try (OperatedCluster cluster = OperatedCluster.ofThree(dir.resolve("cluster"));
+                Tmux tmux = tmux(cluster.endpoints())) {
+            raftctl(cluster, "kv put app/precious 1");
+            raftctl(cluster, "kv del --prefix app/ --yes");
+            raftctl(cluster, "kv put lapsing 1 --ttl 1s");
+            raftctl(cluster, "bench put --rate 500 --duration 1s");
+            dashboard(tmux, "--view log");
+            tmux.await(screen -> screen.contains("following"));
+
+            tmux.line("/app/precious");
+            tmux.await(screen ->
+                    screen.contains("Searched entries 1 to") && screen.contains("2 matches"));
+            tmux.press("U");
+            tmux.await(screen -> screen.contains("Bring back 1 key?"));
+            tmux.press("Tab");
+            tmux.press("Enter");
+            tmux.await(screen -> screen.contains("Brought back 1 key"));
+            assertThat(raftctl(cluster, "kv get app/precious").strip()).isEqualTo("1");
+            tmux.press("Enter");
+            tmux.await(screen -> screen.contains("3 matches"));
+
+            tmux.line("e/lapsing");
+            tmux.await(screen -> screen.contains("del lapsing: the lease"));
+            tmux.press("q");
+            assertClean(tmux, 0);
+        }
+    }
+
+    private static String raftctl(OperatedCluster cluster, String line) {
+        Ended ended = Launchers.raftctl(
+                Map.of("RAFTCTL_ENDPOINTS", cluster.endpoints()), List.of(line.split(" ")));
+        assertThat(ended.exit()).as(ended.err()).isZero();
+        return ended.out();
+    }
+
     private static void checkKeys(Tmux tmux) {
         for (int view = 1; view <= 6; view++) {
             String tab = "[" + view + " ";

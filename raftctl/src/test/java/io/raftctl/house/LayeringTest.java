@@ -273,7 +273,7 @@ class LayeringTest {
                     DASHBOARD_UI,
                     Set.of(
                             PROTOCOL, CLIENT, OUTPUT, TIMELINE, LOCK, LOG, CLUSTER, DIAGNOSIS, VIEW,
-                            CLI, KV_VERBS, CLIENTS)));
+                            CLI, KV_VERBS, CLIENTS, UNITS)));
 
     /** The layers that every verb package may use. */
     private static final Set<String> FOR_ALL_VERBS = Set.of(
@@ -296,7 +296,16 @@ class LayeringTest {
             Map.entry(BENCH, Set.of(PLAYGROUND)),
             Map.entry(
                     DASHBOARD,
-                    Set.of(DASHBOARD_UI, EVENTS, TIMELINE, LOCK, LOG, KV_VERBS, CLIENTS)),
+                    Set.of(
+                            DASHBOARD_UI,
+                            EVENTS,
+                            TIMELINE,
+                            LOCK,
+                            LOG,
+                            ENTRIES,
+                            REMOTE,
+                            KV_VERBS,
+                            CLIENTS)),
             Map.entry("io.raftctl.health.debug", Set.of(EVENTS, TIMELINE)),
             Map.entry(DOCTOR, Set.of(EVENTS, TIMELINE, PLAYGROUND)),
             Map.entry(DRILL, Set.of(PLAYGROUND, ENTRIES, REMOTE)),

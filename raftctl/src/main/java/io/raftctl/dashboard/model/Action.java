@@ -39,4 +39,7 @@ public sealed interface Action {
 
     /** Runs {@code member remove}. */
     record Remove(String id) implements Action {}
+
+    /** Runs {@code undo} for one log entry. */
+    record Undo(long index) implements Action {}
 }

@@ -15,7 +15,10 @@ public interface ActionRunner {
     /** Starts an action that the operator has confirmed. */
     void perform(Action action);
 
-    /** Ends {@link Action.Messages}, which answers again whenever the node has written more. */
+    /**
+     * Ends {@link Action.Messages}, which answers again whenever the node has written more, and the
+     * dry run of an undo, which may take long.
+     */
     default void stopFollowing() {}
 
     /**
@@ -33,6 +36,7 @@ public interface ActionRunner {
      * @param exit the command's exit code; for a dry run, 0 means that the action is allowed
      * @param lines the command's output, without its error
      * @param page the last page of text in that output, with the tone of each line
+     * @param question what the command would ask, if this is a dry run and it asks anything
      * @param problem the command's error, or null if it reported none
      */
     record Answer(
@@ -41,6 +45,7 @@ public interface ActionRunner {
             int exit,
             List<String> lines,
             List<TextPage.Line> page,
+            @Nullable String question,
             @Nullable Problem problem) {
         public Answer {
             lines = List.copyOf(lines);

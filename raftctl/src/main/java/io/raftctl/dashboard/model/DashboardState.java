@@ -66,6 +66,7 @@ public record DashboardState(
         Activities activities) {
     private static final long HOUR_MS = 3_600_000;
     private static final long THINNED_MS = 900;
+    private static final int SHORT_DISK_ID_LENGTH = 8;
     public static final int EVENTS = 2000;
 
     /** Several nodes have a copy of each event. */
@@ -128,6 +129,40 @@ public record DashboardState(
             }
         }
         return timeMs;
+    }
+
+    /**
+     * Returns the name by which a command can refer to a member, or null if none has this id. If
+     * two members share the id, the name ends with the start of the disk id that {@code key} has.
+     */
+    public @Nullable String memberName(String id, String key) {
+        List<NodeState> named = nodes.stream()
+                .filter(node -> node.view().membership() != NodeView.Membership.NONE
+                        && id.equals(node.view().id()))
+                .toList();
+        for (NodeState node : named) {
+            String disk = node.view().diskId();
+            boolean meant = named.size() > 1 && node.key().equals(key);
+            if (meant && disk != null && disk.length() >= SHORT_DISK_ID_LENGTH) {
+                return node.name() + "/" + disk.substring(0, SHORT_DISK_ID_LENGTH);
+            }
+        }
+        return named.isEmpty() ? null : id;
+    }
+
+    /** Returns the present time by the leader's clock, which stamps the log entries. */
+    public long logNowMs() {
+        return nowMs + leaderAheadMs();
+    }
+
+    /** Returns the place in the log that belongs to a time on a node's clock. */
+    public LogPlace placeOf(String clock, long timeMs) {
+        return new LogPlace.Time(localMs(clock, timeMs) + leaderAheadMs());
+    }
+
+    private long leaderAheadMs() {
+        String leader = answered == null ? null : answered.leader();
+        return leader == null ? 0 : -localMs(leader, 0);
     }
 
     /** Returns this state with the clock set to {@code timeMs}. */

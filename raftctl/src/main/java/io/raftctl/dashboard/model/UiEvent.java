@@ -22,6 +22,9 @@ public sealed interface UiEvent {
     /** The key that the operator has asked for has come. */
     record KeyRead(KeyReader.Read answer) implements UiEvent {}
 
+    /** A request for older log entries has been answered. */
+    record LogRead(LogReader.Request request, LogReader.Answer answer) implements UiEvent {}
+
     /** The terminal was resized. */
     record Resized(int columns, int rows) implements UiEvent {}
 

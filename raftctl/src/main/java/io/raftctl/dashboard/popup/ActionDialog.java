@@ -225,9 +225,12 @@ public final class ActionDialog implements Popup {
         }
     }
 
-    /** Returns true if the dry run has succeeded. */
+    /** Returns true if the dry run has succeeded, and has found something to do. */
     private boolean isAllowed() {
-        return phase == Phase.PLANNED && answer != null && answer.exit() == 0;
+        return phase == Phase.PLANNED
+                && answer != null
+                && answer.exit() == 0
+                && form.hasWork(answer);
     }
 
     /** Returns the editable controls. None is editable once the action has started. */
@@ -304,7 +307,7 @@ public final class ActionDialog implements Popup {
         List<PopupLine> lines = new ArrayList<>(head);
         lines.addAll(window.visible(body, rows - head.size() - foot.size()));
         lines.addAll(foot);
-        Canvas inside = window.draw(canvas, form.title, lines.size() + 1, keys());
+        Canvas inside = window.draw(canvas, form.title, lines.size() + 1);
         PopupLine.draw(inside, lines);
         drawButtons(inside.below(lines.size()));
     }
@@ -321,11 +324,12 @@ public final class ActionDialog implements Popup {
         }
     }
 
-    private String keys() {
+    @Override
+    public List<String> keys() {
         return switch (phase) {
-            case RUNNING -> "Esc close (the change continues)";
-            case DONE -> "Enter close";
-            default -> "Tab next   Enter choose   Esc cancel";
+            case RUNNING -> window.keys("Esc close (the change continues)");
+            case DONE -> window.keys("Enter close");
+            default -> window.keys("Tab next", "Enter choose", "Esc cancel");
         };
     }
 
@@ -347,11 +351,11 @@ public final class ActionDialog implements Popup {
         }
         if (answer.planned()) {
             return paragraphs(
-                    form.plan(answer.lines(), cluster),
+                    form.plan(answer, cluster),
                     List.of(PopupLine.of("The same as: raftctl " + form.command())));
         }
         return paragraphs(
-                form.result(cluster, state.get().changes()),
+                form.result(answer, cluster, state.get().changes()),
                 form.isVisibleIn(cluster) ? form.problems(cluster) : List.of());
     }
 

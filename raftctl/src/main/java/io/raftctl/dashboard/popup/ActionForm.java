@@ -6,6 +6,7 @@ import io.raftctl.cluster.timeline.LeaderChange;
 import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.cluster.view.NodeView;
 import io.raftctl.dashboard.model.Action;
+import io.raftctl.dashboard.model.ActionRunner.Answer;
 import io.raftd.text.Phrases;
 import io.raftd.text.Steps;
 import java.util.ArrayList;
@@ -51,8 +52,15 @@ public abstract class ActionForm {
     /** Returns the arguments of the raftctl command that is equivalent to this action. */
     abstract String command();
 
-    /** Describes the effect of the action, given the output of its successful dry run. */
-    abstract List<PopupLine> plan(List<String> output, ClusterView cluster);
+    /** Describes the effect of the action, given its successful dry run. */
+    List<PopupLine> plan(Answer dryRun, ClusterView cluster) {
+        return lines(dryRun.lines());
+    }
+
+    /** Returns false if a successful dry run has found nothing to do. */
+    boolean hasWork(Answer dryRun) {
+        return true;
+    }
 
     /** Describes the running action, such as "Removing n2". */
     abstract String progress(ClusterView cluster);
@@ -61,7 +69,7 @@ public abstract class ActionForm {
     abstract boolean isVisibleIn(ClusterView cluster);
 
     /** Describes the result of a successful action. The first line is the summary. */
-    abstract List<PopupLine> result(ClusterView cluster, List<LeaderChange> changes);
+    abstract List<PopupLine> result(Answer answer, ClusterView cluster, List<LeaderChange> changes);
 
     /** Lists the problems that remain after the action, each with advice for the operator. */
     List<PopupLine> problems(ClusterView cluster) {

@@ -6,6 +6,7 @@ import io.raftctl.cluster.timeline.LeaderChange;
 import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.cluster.view.NodeView;
 import io.raftctl.dashboard.model.Action;
+import io.raftctl.dashboard.model.ActionRunner.Answer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -48,11 +49,6 @@ public final class AddForm extends ActionForm {
     }
 
     @Override
-    List<PopupLine> plan(List<String> output, ClusterView cluster) {
-        return lines(output);
-    }
-
-    @Override
     String progress(ClusterView cluster) {
         TransferWatch.Activity transfer =
                 TransferWatch.activity(cluster, cluster.member(id.text()));
@@ -66,7 +62,7 @@ public final class AddForm extends ActionForm {
     }
 
     @Override
-    List<PopupLine> result(ClusterView cluster, List<LeaderChange> changes) {
+    List<PopupLine> result(Answer answer, ClusterView cluster, List<LeaderChange> changes) {
         return List.of(PopupLine.good(id.text() + " is a " + (isLearner() ? "learner" : "voter")
                 + " now." + (isVisibleIn(cluster) ? " " + voters(cluster) : "")));
     }

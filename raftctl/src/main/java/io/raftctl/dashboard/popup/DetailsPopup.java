@@ -34,6 +34,11 @@ public final class DetailsPopup implements Popup {
     }
 
     @Override
+    public List<String> keys() {
+        return window.keys("Esc close");
+    }
+
+    @Override
     public void draw(Canvas canvas) {
 
         int names = 0;
@@ -43,7 +48,7 @@ public final class DetailsPopup implements Popup {
         names = Math.min(names, MAX_NAME_WIDTH);
         List<Row> rows =
                 window.visible(rows(canvas, window.columns(canvas) - names - 2), canvas.rows() - 2);
-        Canvas inside = window.draw(canvas, content.title(), rows.size(), "Esc close");
+        Canvas inside = window.draw(canvas, content.title(), rows.size());
         for (int i = 0; i < rows.size(); i++) {
             Row row = rows.get(i);
             inside.put(0, i, inside.fitName(row.name, names), CellStyle.FAINT);

@@ -16,12 +16,12 @@ public final class HelpPopup implements Popup {
     private static final int WIDTH = 80;
     private static final int KEYS = 12;
 
-    private final List<Field> keys;
+    private final List<Field> bindings;
     private final PopupWindow window = new PopupWindow(WIDTH);
 
     /** Creates the popup from pairs of a key name and its description. */
-    public HelpPopup(List<Field> keys) {
-        this.keys = List.copyOf(keys);
+    public HelpPopup(List<Field> bindings) {
+        this.bindings = List.copyOf(bindings);
     }
 
     @Override
@@ -31,18 +31,23 @@ public final class HelpPopup implements Popup {
     }
 
     @Override
+    public List<String> keys() {
+        return window.keys("Esc close");
+    }
+
+    @Override
     public void draw(Canvas canvas) {
         int sides = canvas.columns() < WIDTH ? 1 : 2;
-        int lines = (keys.size() + sides - 1) / sides;
+        int lines = (bindings.size() + sides - 1) / sides;
         List<Integer> visible =
                 window.visible(IntStream.range(0, lines).boxed().toList(), canvas.rows() - 2);
-        Canvas inside = window.draw(canvas, "Keys", visible.size(), "Esc close");
+        Canvas inside = window.draw(canvas, "Keys", visible.size());
         int width = inside.columns() / sides;
         for (int row = 0; row < visible.size(); row++) {
-            for (int i = visible.get(row); i < keys.size(); i += lines) {
+            for (int i = visible.get(row); i < bindings.size(); i += lines) {
                 Canvas side = inside.part(i / lines * width, row, width - 1, 1);
-                side.put(0, 0, KEYS, keys.get(i).name(), CellStyle.STRONG);
-                side.put(KEYS, 0, keys.get(i).value(), CellStyle.PLAIN);
+                side.put(0, 0, KEYS, bindings.get(i).name(), CellStyle.STRONG);
+                side.put(KEYS, 0, bindings.get(i).value(), CellStyle.PLAIN);
             }
         }
     }

@@ -5,6 +5,7 @@ import io.raftctl.cluster.timeline.LeaderChange;
 import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.cluster.view.NodeView;
 import io.raftctl.dashboard.model.Action;
+import io.raftctl.dashboard.model.ActionRunner.Answer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -50,11 +51,6 @@ public final class InstallForm extends ActionForm {
     }
 
     @Override
-    List<PopupLine> plan(List<String> output, ClusterView cluster) {
-        return lines(output);
-    }
-
-    @Override
     String progress(ClusterView cluster) {
         TransferWatch.Activity transfer = TransferWatch.activity(cluster, cluster.member(node()));
         return transfer == null ? "Installing a snapshot on " + node() : transfer.text();
@@ -66,7 +62,7 @@ public final class InstallForm extends ActionForm {
     }
 
     @Override
-    List<PopupLine> result(ClusterView cluster, List<LeaderChange> changes) {
+    List<PopupLine> result(Answer answer, ClusterView cluster, List<LeaderChange> changes) {
         return List.of(PopupLine.good(node() + " has installed the leader's snapshot."));
     }
 }

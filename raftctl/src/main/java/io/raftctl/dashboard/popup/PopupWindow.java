@@ -2,11 +2,10 @@ package io.raftctl.dashboard.popup;
 
 import com.googlecode.lanterna.input.KeyStroke;
 import com.googlecode.lanterna.input.KeyType;
-
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
-
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The window of a dashboard popup. This class draws the border and keeps track of the scroll
@@ -62,20 +61,20 @@ final class PopupWindow {
      * Draws a border that encloses {@code rows} lines of content, and returns the area inside the
      * border.
      */
-    Canvas draw(Canvas canvas, String title, int rows, String keys) {
+    Canvas draw(Canvas canvas, String title, int rows) {
         int width = columns(canvas) + 4;
         Canvas band = canvas.below(Math.max(0, canvas.rows() - rows - 2));
         band.middle(width + 2 * MARGIN, band.rows()).clear();
         Canvas box = band.middle(width, band.rows());
         Canvas inside = box.border(CellStyle.STRONG);
         box.put(2, 0, width - 4, " " + title + " ", CellStyle.STRONG);
-        box.put(
-                2,
-                box.rows() - 1,
-                width - 4,
-                " " + keys + (scrolls() ? "   Up Down scroll " : " "),
-                CellStyle.PLAIN);
         return inside;
+    }
+
+    /** Returns the hints for a popup's own keys, followed by those that scroll, if it does. */
+    List<String> keys(String... own) {
+        return Stream.concat(Stream.of(own), Stream.of("Up/Down scroll").filter(_ -> scrolls()))
+                .toList();
     }
 
     /** Scrolls if the key is a movement key. Returns false if the key closes the popup. */

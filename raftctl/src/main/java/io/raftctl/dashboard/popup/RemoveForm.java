@@ -4,6 +4,7 @@ import io.raftctl.cluster.timeline.LeaderChange;
 import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.cluster.view.NodeView;
 import io.raftctl.dashboard.model.Action;
+import io.raftctl.dashboard.model.ActionRunner.Answer;
 import io.raftd.quorum.Voters;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -67,8 +68,8 @@ public final class RemoveForm extends ActionForm {
     }
 
     @Override
-    List<PopupLine> plan(List<String> output, ClusterView cluster) {
-        List<PopupLine> lines = lines(output);
+    List<PopupLine> plan(Answer dryRun, ClusterView cluster) {
+        List<PopupLine> lines = lines(dryRun.lines());
         lines.add(PopupLine.BLANK);
         if (leavesNoSpare(cluster)) {
             lines.add(PopupLine.warning("After this, one failure stops all writes."));
@@ -90,7 +91,7 @@ public final class RemoveForm extends ActionForm {
     }
 
     @Override
-    List<PopupLine> result(ClusterView cluster, List<LeaderChange> changes) {
+    List<PopupLine> result(Answer answer, ClusterView cluster, List<LeaderChange> changes) {
         String removed = name + " is no longer a member.";
         if (!isVisibleIn(cluster)) {
             return List.of(PopupLine.good(removed));

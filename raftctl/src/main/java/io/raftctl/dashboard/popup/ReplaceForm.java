@@ -5,6 +5,7 @@ import io.raftctl.cluster.timeline.LeaderChange;
 import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.cluster.view.NodeView;
 import io.raftctl.dashboard.model.Action;
+import io.raftctl.dashboard.model.ActionRunner.Answer;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -61,11 +62,6 @@ public final class ReplaceForm extends ActionForm {
     }
 
     @Override
-    List<PopupLine> plan(List<String> output, ClusterView cluster) {
-        return lines(output);
-    }
-
-    @Override
     String progress(ClusterView cluster) {
         return "Replacing " + name + " with " + id.text();
     }
@@ -79,7 +75,7 @@ public final class ReplaceForm extends ActionForm {
     }
 
     @Override
-    List<PopupLine> result(ClusterView cluster, List<LeaderChange> changes) {
+    List<PopupLine> result(Answer answer, ClusterView cluster, List<LeaderChange> changes) {
         return List.of(PopupLine.good(id.text() + " has replaced " + name + "."
                 + (isVisibleIn(cluster) ? " " + voters(cluster) : "")));
     }

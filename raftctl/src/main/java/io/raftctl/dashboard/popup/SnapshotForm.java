@@ -3,6 +3,7 @@ package io.raftctl.dashboard.popup;
 import io.raftctl.cluster.timeline.LeaderChange;
 import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.dashboard.model.Action;
+import io.raftctl.dashboard.model.ActionRunner.Answer;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -41,8 +42,8 @@ public final class SnapshotForm extends ActionForm {
     }
 
     @Override
-    List<PopupLine> plan(List<String> output, ClusterView cluster) {
-        List<PopupLine> lines = lines(output);
+    List<PopupLine> plan(Answer dryRun, ClusterView cluster) {
+        List<PopupLine> lines = lines(dryRun.lines());
         lines.add(PopupLine.of("Reads and writes are not interrupted."));
         return lines;
     }
@@ -58,7 +59,7 @@ public final class SnapshotForm extends ActionForm {
     }
 
     @Override
-    List<PopupLine> result(ClusterView cluster, List<LeaderChange> changes) {
+    List<PopupLine> result(Answer answer, ClusterView cluster, List<LeaderChange> changes) {
         return List.of(
                 PopupLine.good(Objects.requireNonNullElse(node(), "Every node")
                         + " has a current snapshot."),

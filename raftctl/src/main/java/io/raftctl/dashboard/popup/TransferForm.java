@@ -7,6 +7,7 @@ import io.raftctl.cluster.timeline.LeaderChange;
 import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.cluster.view.NodeView;
 import io.raftctl.dashboard.model.Action;
+import io.raftctl.dashboard.model.ActionRunner.Answer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -89,7 +90,7 @@ public final class TransferForm extends ActionForm {
     }
 
     @Override
-    List<PopupLine> plan(List<String> output, ClusterView cluster) {
+    List<PopupLine> plan(Answer dryRun, ClusterView cluster) {
         if (isVisibleIn(cluster)) {
             return List.of(PopupLine.of(target() + " leads already."));
         }
@@ -111,7 +112,7 @@ public final class TransferForm extends ActionForm {
     }
 
     @Override
-    List<PopupLine> result(ClusterView cluster, List<LeaderChange> changes) {
+    List<PopupLine> result(Answer answer, ClusterView cluster, List<LeaderChange> changes) {
         if (!isVisibleIn(cluster)) {
             return List.of(PopupLine.good(target() + " took over."));
         }

@@ -8,7 +8,6 @@ import io.raftctl.cli.output.Details.Field;
 import io.raftctl.cluster.diagnosis.JoinerView;
 import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.cluster.view.NodeView;
-import io.raftctl.cluster.view.NodeView.Membership;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Spans;
@@ -18,7 +17,9 @@ import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.KeyBrowser;
 import io.raftctl.dashboard.model.KeyReader;
-import io.raftctl.dashboard.model.NodeState;
+import io.raftctl.dashboard.model.LogBrowser;
+import io.raftctl.dashboard.model.LogPlace;
+import io.raftctl.dashboard.model.LogReader;
 import io.raftctl.dashboard.model.Playback;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.popup.ActionDialog;
@@ -33,17 +34,20 @@ import io.raftctl.dashboard.popup.ReplaceForm;
 import io.raftctl.dashboard.popup.ReportPopup;
 import io.raftctl.dashboard.popup.SnapshotForm;
 import io.raftctl.dashboard.popup.TransferForm;
+import io.raftctl.dashboard.popup.UndoForm;
 import io.raftctl.dashboard.view.KeyRow;
+import io.raftctl.dashboard.view.LogPane;
 import io.raftctl.dashboard.view.NodeItem;
 import io.raftctl.dashboard.view.NodePage;
 import io.raftctl.dashboard.view.Pane;
 import io.raftctl.dashboard.view.ViewItem;
 import io.raftctl.dashboard.view.Zoom;
-import java.util.ArrayList;
+import io.raftd.text.InvalidInputException;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,8 +57,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Dashboard {
     private static final int PAGE = ScreenFrame.ROWS - 10;
-    private static final int MAX_FILTER_LENGTH = 60;
-    private static final int SHORT_DISK_ID_LENGTH = 8;
 
     private static final String TOO_SMALL =
             "Changes need a " + ScreenFrame.COLUMNS + "x" + ScreenFrame.ROWS + " window";
@@ -62,6 +64,8 @@ public final class Dashboard {
     private final DashboardOptions options;
     private final ActionRunner actions;
     private final KeyBrowser browser;
+    private final LogBrowser logBrowser;
+    private final LogPane log;
     private final List<Pane<?>> panes;
     private final Mouse mouse = new Mouse();
     /** The cluster's state as of the latest poll. */
@@ -74,12 +78,13 @@ public final class Dashboard {
     private int current;
     private Zoom zoom = Zoom.MINUTE;
     private boolean paused;
-    private boolean typing;
+
     private boolean replayEnded;
     private boolean quit;
     private int columns = ScreenFrame.COLUMNS;
     private int rows = ScreenFrame.ROWS;
     private String message = "";
+    private @Nullable Prompt prompt;
     private @Nullable Popup popup;
     /** The item in the details popup, or null if that popup is not open. */
     private @Nullable ViewItem detailsItem;
@@ -94,15 +99,19 @@ public final class Dashboard {
      * has already closed the dialog.
      */
     private @Nullable ActionDialog dialog;
-    /**
-     * Whether the bottom line of the screen shows the progress or the result of the latest action.
-     */
+    /** Whether the message is the progress or the result of the latest action. */
     private boolean showsAction;
 
-    /** Creates a dashboard. {@code keys} is null if it cannot read keys, as in a replay. */
-    public Dashboard(DashboardOptions options, ActionRunner actions, @Nullable KeyReader keys) {
+    /** Creates a dashboard. A reader is null if there is nothing to ask, as in a replay. */
+    public Dashboard(
+            DashboardOptions options,
+            ActionRunner actions,
+            @Nullable KeyReader keys,
+            @Nullable LogReader entries) {
         browser = new KeyBrowser(keys);
-        panes = Pane.all(browser);
+        logBrowser = new LogBrowser(entries);
+        log = new LogPane(logBrowser);
+        panes = Pane.all(log, browser);
         this.options = options;
         this.actions = actions;
     }
@@ -121,6 +130,7 @@ public final class Dashboard {
                 if (latest.isReplacedIn(polled.poll())) {
                     // A change that was planned for one cluster must not be confirmed for another.
                     closePopup();
+                    logBrowser.forget();
                     paused = false;
                     message = "The nodes now belong to another cluster, "
                             + polled.poll().cluster().clusterId();
@@ -134,6 +144,7 @@ public final class Dashboard {
                 panes.forEach(pane -> pane.update(shown));
             }
             case UiEvent.KeyRead read -> browser.take(read.answer());
+            case UiEvent.LogRead read -> logBrowser.take(read.request(), read.answer());
             case UiEvent.Ticked ticked -> update(latest.at(ticked.timeMs()));
             case UiEvent.Answered answered -> take(answered.answer());
             case UiEvent.Resized resized -> {
@@ -141,6 +152,9 @@ public final class Dashboard {
                 rows = resized.rows();
             }
             case UiEvent.Ended _ -> replayEnded = true;
+        }
+        if (latest.polled() != null && (showsLog() || log.isSearching())) {
+            log.readOn(shown, latest.polled());
         }
     }
 
@@ -160,7 +174,7 @@ public final class Dashboard {
     /** The mouse takes no part in a change of the cluster. */
     private void point(MouseAction action) {
         KeyStroke arrow = Mouse.arrow(action);
-        Object clicked = popup == null && !typing ? mouse.clicked(action) : null;
+        Object clicked = popup == null && prompt == null ? mouse.clicked(action) : null;
         if (arrow != null && !(popup instanceof ActionDialog)) {
             press(arrow);
         } else if (clicked instanceof ScreenFrame.Tab tab) {
@@ -202,6 +216,10 @@ public final class Dashboard {
         return panes.get(current);
     }
 
+    private boolean showsLog() {
+        return pane() instanceof LogPane;
+    }
+
     private boolean fits() {
         return columns >= ScreenFrame.COLUMNS && rows >= ScreenFrame.ROWS;
     }
@@ -216,10 +234,10 @@ public final class Dashboard {
             quit = true;
         } else if (popup instanceof ActionDialog && !fits() && key.getKeyType() != KeyType.Escape) {
             message = TOO_SMALL;
+        } else if (prompt != null) {
+            prompt = prompt.press(key) ? prompt : null;
         } else if (popup != null) {
             pressPopup(popup, key);
-        } else if (typing) {
-            pressFilter(key);
         } else if (binding != null) {
             message = "";
             showsAction = false;
@@ -239,6 +257,8 @@ public final class Dashboard {
         boolean quits = !(open instanceof ActionDialog) && KeyMap.name(key).equals("q");
         if (quits) {
             quit = true;
+        } else if (open instanceof ReportPopup report && KeyMap.name(key).equals("/")) {
+            prompt = Prompt.filter(report.filter(), report::filter);
         } else if (!open.press(key)) {
             closePopup();
             message = "";
@@ -248,24 +268,9 @@ public final class Dashboard {
 
     private void closePopup() {
         popup = null;
+        prompt = null;
         detailsItem = null;
         actions.stopFollowing();
-    }
-
-    private void pressFilter(KeyStroke key) {
-        String text = pane().filter();
-        switch (key.getKeyType()) {
-            case Enter -> typing = false;
-            case Escape -> escape();
-            case Backspace -> pane().filter(text.substring(0, Math.max(0, text.length() - 1)));
-            case Character -> {
-                boolean typed = !key.isCtrlDown() && !key.isAltDown();
-                if (typed && text.length() < MAX_FILTER_LENGTH) {
-                    pane().filter(text + key.getCharacter());
-                }
-            }
-            default -> {}
-        }
     }
 
     /** Switches to the view with the given zero-based index. */
@@ -290,6 +295,22 @@ public final class Dashboard {
         }
     }
 
+    void moveToStart() {
+        if (page != null) {
+            page.scroll(-Integer.MAX_VALUE);
+        } else {
+            pane().moveToStart(shown);
+        }
+    }
+
+    void moveToEnd() {
+        if (page != null) {
+            page.scroll(Integer.MAX_VALUE);
+        } else {
+            pane().moveToEnd(shown);
+        }
+    }
+
     void movePages(int pages) {
         move((long) pages * Math.max(PAGE, PAGE + rows - ScreenFrame.ROWS));
     }
@@ -303,19 +324,20 @@ public final class Dashboard {
     /** Starts editing the filter. */
     void editFilter() {
         page = null;
-        typing = true;
+        prompt = Prompt.filter(pane().filter(), pane()::filter);
     }
 
     void escape() {
-        if (pane().listsKeys() && !typing && pane().filter().isEmpty()) {
+        if (page != null) {
+            page = null;
+        } else if (showsLog() && log.isSearching()) {
+            logBrowser.stop();
+        } else if (pane().listsKeys() && pane().filter().isEmpty()) {
             browser.leave();
             pane().update(shown);
-        }
-        typing = false;
-        if (page == null) {
+        } else {
             pane().filter("");
         }
-        page = null;
     }
 
     void sort() {
@@ -327,18 +349,44 @@ public final class Dashboard {
     }
 
     void showFork() {
-        for (int view = 0; view < panes.size(); view++) {
-            if (panes.get(view).selectFork(shown)) {
-                show(view);
-                return;
+        showLog(() -> LogPane.fork(shown), "The entries that were read show no fork");
+    }
+
+    void showMoment() {
+        ViewItem item = selection();
+        showLog(
+                () -> item == null ? null : item.place(shown),
+                "Select an election, an event or a log entry first");
+    }
+
+    void askForPlace() {
+        prompt = Prompt.place(typed -> showLog(() -> LogPlace.parse(typed, latest.logNowMs()), ""));
+    }
+
+    /** Shows the log at a place, or says why it cannot. */
+    private void showLog(Supplier<@Nullable LogPlace> wanted, String ifNone) {
+        try {
+            LogPlace place = wanted.get();
+            if (place == null) {
+                message = ifNone;
+            } else {
+                log.go(shown, place);
+                show(panes.indexOf(log));
             }
+        } catch (InvalidInputException e) {
+            message = e.getMessage() + "; " + e.next();
         }
-        message = "The entries that were read show no fork";
+    }
+
+    private @Nullable ViewItem selection() {
+        return page != null ? page.node() : pane().selected(shown);
     }
 
     void reload() {
         if (pane().listsKeys()) {
             browser.reload();
+        } else if (showsLog()) {
+            logBrowser.resume();
         }
     }
 
@@ -356,6 +404,10 @@ public final class Dashboard {
 
     void zoom(boolean in) {
         zoom = in ? zoom.in() : zoom.out();
+    }
+
+    void changeSpeed(boolean faster) {
+        play(replay -> replay.changeSpeed(faster));
     }
 
     /** Uses a control of the replay. */
@@ -401,7 +453,7 @@ public final class Dashboard {
 
     /** Opens a report on the selected node. It goes by address, because an id can be shared. */
     private void askNode(Function<String, Action.Report> report, String title, char key) {
-        ViewItem selection = page != null ? page.node() : pane().selected(shown);
+        ViewItem selection = selection();
         if (options.replayed()) {
             message = "A replay cannot ask a node";
         } else if (selection instanceof NodeItem item) {
@@ -450,6 +502,15 @@ public final class Dashboard {
         openOnMember(ReplaceForm::new);
     }
 
+    void undo() {
+        Long index = showsLog() ? log.selectedWrite(shown) : null;
+        if (index == null) {
+            message = "Select a committed write in the Log view first";
+        } else {
+            open(new UndoForm(index));
+        }
+    }
+
     private void openOnMember(BiFunction<ClusterView, String, ActionForm> form) {
         String node = selectedNode();
         ClusterView cluster = latest.polled();
@@ -469,31 +530,12 @@ public final class Dashboard {
         }
     }
 
-    /**
-     * Returns the name by which a command can refer to the selected cluster member, or null if no
-     * member is selected. The name is the node id. If two members share that id, the first
-     * characters of the disk id are appended.
-     */
+    /** Returns the name of the selected member for a command, or null if none is selected. */
     private @Nullable String selectedNode() {
-        ViewItem selection = page != null ? page.node() : pane().selected(shown);
-        if (selection == null || selection.node() == null) {
-            return null;
-        }
-        List<NodeState> named = new ArrayList<>();
-        for (NodeState node : latest.nodes()) {
-            boolean member = node.view().membership() != Membership.NONE;
-            if (member && selection.node().equals(node.view().id())) {
-                named.add(node);
-            }
-        }
-        for (NodeState node : named) {
-            String disk = node.view().diskId();
-            boolean selected = named.size() > 1 && node.key().equals(selection.key());
-            if (selected && disk != null && disk.length() >= SHORT_DISK_ID_LENGTH) {
-                return node.name() + "/" + disk.substring(0, SHORT_DISK_ID_LENGTH);
-            }
-        }
-        return named.isEmpty() ? null : selection.node();
+        ViewItem selection = selection();
+        return selection == null || selection.node() == null
+                ? null
+                : latest.memberName(selection.node(), selection.key());
     }
 
     /** Draws the whole screen. */
@@ -511,7 +553,7 @@ public final class Dashboard {
         boolean narrow = columns < Canvas.NORMAL;
         new HealthLine(canvas, shown, narrow ? Spans.EMPTY : context)
                 .draw(paused ? latest.nowMs() - shown.nowMs() : null);
-        ScreenFrame frame = new ScreenFrame(canvas, shown);
+        ScreenFrame frame = new ScreenFrame(canvas, shown, message);
         Spans tag = Spans.of(tag(), CellStyle.WARNING);
         frame.drawViews(
                 panes,
@@ -525,60 +567,17 @@ public final class Dashboard {
         } else if (shown.polled() != null) {
             pane().draw(body, shown, zoom, options);
         }
-        drawBottom(frame);
         if (popup != null) {
-            popup.draw(canvas.part(0, 1, columns, rows - 2));
+            popup.draw(frame.cover());
         }
-    }
-
-    private void drawBottom(ScreenFrame frame) {
-        if (typing) {
-            frame.drawBottom(Spans.of("/" + pane().filter() + "_", CellStyle.STRONG)
-                    .add("   Enter keep  Esc clear", CellStyle.FAINT));
-        } else if (!message.isEmpty()) {
-            frame.drawBottom(Spans.of(message, CellStyle.WARNING));
-        } else {
-            frame.drawKeys(keys().line());
+        KeyLine keys = new KeyLine(columns, shown, options);
+        frame.drawKeys(
+                popup != null
+                        ? keys.ofPopup(popup)
+                        : page != null ? keys.ofNodePage() : keys.ofPane(pane()));
+        if (prompt != null) {
+            frame.drawBottom(prompt.line(columns));
         }
-    }
-
-    private KeyLine keys() {
-        boolean changes =
-                options.mayChange() && shown.polled() != null && shown.polled().leader() != null;
-        boolean live = !options.replayed();
-        KeyLine keys = new KeyLine(columns)
-                .add("? help")
-                .addIf(
-                        columns >= Canvas.NARROW,
-                        page != null
-                                ? "Esc back"
-                                : pane().listsElections()
-                                        ? "Enter steps"
-                                        : pane().listsKeys() ? "Enter open" : "Enter details")
-                .addIf(live && pane().listsKeys(), "Esc up", "r reload")
-                .addIf(live && columns >= Canvas.NARROW, "d doctor")
-                .add("q quit")
-                .addIf(!live, "p pause", ". step", "> faster");
-        if (page != null) {
-            return keys.addIf(live, "l messages", "c settings")
-                    .addIf(changes, "T transfer", "S snapshot", "R remove")
-                    .addIf(changes && columns > Canvas.NORMAL, "X replace", "I install");
-        }
-        return keys.addIf(
-                        changes && pane().listsNodes(),
-                        "T transfer",
-                        "S snapshot",
-                        "A add",
-                        "R remove")
-                .addIf(
-                        changes && pane().listsNodes() && columns > Canvas.NORMAL,
-                        "X replace",
-                        "I install")
-                .addIf(pane().listsElections() || current == 0, "+/- zoom")
-                .add("/ filter")
-                .addIf(pane().isSortable(), "s sort")
-                .addIf(pane().isHistory(), "G newest")
-                .addIf(live, "p pause");
     }
 
     private String tag() {

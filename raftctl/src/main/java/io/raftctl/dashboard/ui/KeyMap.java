@@ -6,6 +6,7 @@ import io.raftctl.dashboard.model.Playback;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The dashboard's key bindings, which apply while no popup is open. */
@@ -40,28 +41,27 @@ final class KeyMap {
             bind("Tab, S-Tab", "next, previous view", d -> d.cycleView(1), "Tab"),
             bind("k, Up", "up", d -> d.move(-1), "k", "ArrowUp"),
             bind("j, Down", "down", d -> d.move(1), "j", "ArrowDown"),
-            bind("PgUp, ^B", "page up", d -> d.movePages(-1), "PageUp", "^b"),
-            bind("PgDn, ^F", "page down", d -> d.movePages(1), "PageDown", "^f"),
-            bind("g, Home", "first row", d -> d.move(-Integer.MAX_VALUE), "g", "Home"),
-            bind("G, End", "newest row, and follow", d -> d.move(Integer.MAX_VALUE), "G", "End"),
+            bind("PgUp, PgDn", "a page up, down; ^B, ^F", d -> d.movePages(-1), "PageUp", "^b"),
+            bind("g, Home", "first row", Dashboard::moveToStart, "g", "Home"),
+            bind("G, End", "newest row, and follow", Dashboard::moveToEnd, "G", "End"),
+            bind(":", "log: go to index or time", Dashboard::askForPlace, ":"),
+            bind("e", "the log at the row's time", Dashboard::showMoment, "e"),
             bind("f", "go to the logs' fork", Dashboard::showFork, "f"),
             bind("Enter", "open the selected row", Dashboard::details, "Enter"),
             bind(
                     "Esc",
-                    "back, or clear the filter",
+                    "back, stop, clear filter",
                     Dashboard::escape,
                     "Escape",
                     "Backspace",
                     "ArrowLeft"),
             bind("s", "sort by the next column", Dashboard::sort, "s"),
-            bind("r", "add up the keys again", Dashboard::reload, "r"),
-            bind("/", "filter the rows", Dashboard::editFilter, "/"),
-            bind("+", "zoom in, down to a minute", d -> d.zoom(true), "+", "="),
-            bind("-", "zoom out, up to a week", d -> d.zoom(false), "-"),
+            bind("r", "reload; resume a search", Dashboard::reload, "r"),
+            bind("/", "filter, or search the log", Dashboard::editFilter, "/"),
+            bind("+, -", "zoom in, out", d -> d.zoom(true), "+", "="),
             bind("p, Space", "pause or resume", Dashboard::pause, "p", " "),
             bind(".", "replay: one step", d -> d.play(Playback::step), "."),
-            bind(">", "replay: faster", d -> d.play(replay -> replay.changeSpeed(true)), ">"),
-            bind("<", "replay: slower", d -> d.play(replay -> replay.changeSpeed(false)), "<"),
+            bind(">, <", "replay: faster, slower", d -> d.changeSpeed(true), ">"),
             bind("d", "run raftctl doctor", Dashboard::doctor, "d"),
             bind("l", "the node's messages, live", Dashboard::messages, "l"),
             bind("c", "the node's settings", Dashboard::settings, "c"),
@@ -73,10 +73,15 @@ final class KeyMap {
             change("I", "install a snapshot", Dashboard::install),
             change("A", "add a member", Dashboard::add),
             change("R", "remove the selected node", Dashboard::remove),
-            change("X", "replace the selected node", Dashboard::replace));
+            change("X", "replace the selected node", Dashboard::replace),
+            change("U", "undo the selected write", Dashboard::undo));
 
-    private static final Binding BACK =
-            bind("S-Tab", "previous view", d -> d.cycleView(-1), "ReverseTab");
+    /** The bindings that share a line of the help popup with their opposite. */
+    static final List<Binding> OPPOSITES = List.of(
+            bind("S-Tab", "previous view", d -> d.cycleView(-1), "ReverseTab"),
+            bind("PgDn", "a page down", d -> d.movePages(1), "PageDown", "^f"),
+            bind("-", "zoom out", d -> d.zoom(false), "-"),
+            bind("<", "replay: slower", d -> d.changeSpeed(false), "<"));
 
     private KeyMap() {}
 
@@ -98,12 +103,10 @@ final class KeyMap {
     /** Returns the binding for a key, or null if the key is unbound. */
     static @Nullable Binding of(KeyStroke key) {
         String name = name(key);
-        for (Binding binding : ALL) {
-            if (binding.strokes.contains(name)) {
-                return binding;
-            }
-        }
-        return BACK.strokes.contains(name) ? BACK : null;
+        return Stream.concat(ALL.stream(), OPPOSITES.stream())
+                .filter(binding -> binding.strokes.contains(name))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Returns a key's name, such as {@code j}, {@code ^f} for Ctrl-F, or {@code PageUp}. */

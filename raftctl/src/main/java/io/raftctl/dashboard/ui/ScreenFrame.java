@@ -12,8 +12,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Draws the lines that surround every view of the dashboard: the tabs and the last line.
- * {@link HealthLine} draws the first line. A window with very few rows has only that first line.
+ * Draws the lines that surround every view of the dashboard: the tabs, a message and the last line.
+ * {@link HealthLine} draws the first line. A window with very few rows has only that.
  */
 final class ScreenFrame {
     /** The smallest window width that has space for a dialog for changing the cluster. */
@@ -31,6 +31,7 @@ final class ScreenFrame {
 
     private final Canvas canvas;
     private final DashboardState state;
+    private final String message;
 
     /** What a click on a tab selects. */
     record Tab(int index) {}
@@ -59,7 +60,9 @@ final class ScreenFrame {
         }
     }
 
-    ScreenFrame(Canvas canvas, DashboardState state) {
+    /** {@code message} is empty if there is none. */
+    ScreenFrame(Canvas canvas, DashboardState state, String message) {
+        this.message = message;
         this.canvas = canvas;
         this.state = state;
     }
@@ -100,17 +103,28 @@ final class ScreenFrame {
         canvas.put(Math.max(column, canvas.columns() - canvas.width(right)), 1, right);
     }
 
-    /** Returns the area between the tabs and the last line. */
+    /** Returns the area between the tabs and the lines at the bottom. */
     Canvas body() {
-        return hasTabs() ? canvas.part(0, 2, canvas.columns(), canvas.rows() - 3) : canvas.below(1);
+        return hasTabs() ? cover().below(1) : canvas.below(1);
+    }
+
+    /** Returns the area that a popup may cover. */
+    Canvas cover() {
+        int bottom = message.isEmpty() || !hasTabs() ? 1 : 2;
+        return canvas.part(0, 1, canvas.columns(), canvas.rows() - 1 - bottom);
     }
 
     /**
-     * Lists the keys in the last line, unless the window has so few rows that the view needs it.
+     * Lists the keys in the last line, below the message. A window with very few rows has only the
+     * message.
      */
     void drawKeys(Spans keys) {
+        Spans text = Spans.of(message, CellStyle.WARNING);
         if (hasTabs()) {
+            canvas.put(0, canvas.rows() - 2, text);
             drawBottom(keys);
+        } else if (!message.isEmpty()) {
+            drawBottom(text);
         }
     }
 

@@ -10,6 +10,7 @@ import io.raftctl.cluster.timeline.Outage;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.dashboard.model.LogPlace;
 import io.raftd.text.NameColumn;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +54,13 @@ record ElectionRow(LeaderChange change, DashboardState state) implements ViewIte
     @Override
     public @Nullable String node() {
         return change.hasLeader() ? change.leader() : null;
+    }
+
+    @Override
+    public LogPlace place(DashboardState shown) {
+        return change.hasLeader()
+                ? new LogPlace.Term(change.term())
+                : new LogPlace.Time(change.timeMs());
     }
 
     @Override

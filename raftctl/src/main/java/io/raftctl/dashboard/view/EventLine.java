@@ -7,6 +7,8 @@ import io.raftctl.cluster.timeline.FoldedEvent;
 import io.raftctl.cluster.timeline.HealedSplit;
 import io.raftctl.cluster.timeline.NodeEvent;
 import io.raftctl.dashboard.canvas.CellStyle;
+import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.dashboard.model.LogPlace;
 import io.raftd.names.EventType;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -80,6 +82,11 @@ record EventLine(FoldedEvent folded, @Nullable HealedSplit split) implements Vie
     @Override
     public String node() {
         return event().node();
+    }
+
+    @Override
+    public LogPlace place(DashboardState state) {
+        return state.placeOf(event().node(), event().timeMs());
     }
 
     @Override

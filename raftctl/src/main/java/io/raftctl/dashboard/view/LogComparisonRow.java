@@ -1,10 +1,13 @@
 package io.raftctl.dashboard.view;
 
 import io.raftctl.cli.output.Details;
+import io.raftctl.cli.output.ShortText;
 import io.raftctl.cli.output.Text;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.FetchedLog;
+import io.raftctl.dashboard.model.LogPlace;
+import io.raftctl.dashboard.model.LogRun;
 import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.log.EntryValues;
 import io.raftctl.log.LeaseMaintenance;
@@ -22,21 +25,12 @@ import org.jspecify.annotations.Nullable;
  * A row in the dashboard's Log view. It compares the entries that the nodes hold at one log index.
  * Two entries match if they have the same term and the same checksum.
  *
- * @param entry the reference against which each node's entry is compared. The reference is a
- *     committed entry if a node has one. Otherwise it is the leader's entry, or else the most
- *     common entry.
+ * @param run its last entry is the reference against which each node's entry is compared. The
+ *     reference is a committed entry if a node has one. Otherwise it is the leader's entry, or else
+ *     the most common entry.
  * @param cells each node's entry, keyed by node id. The map iterates in display order.
- * @param count how many entries it stands for, up to this index; more than one only for a run of
- *     lease maintenance
  */
-record LogComparisonRow(
-        long index, RecentEntries.Line entry, State state, Map<String, NodeEntry> cells, long count)
-        implements ViewItem {
-    LogComparisonRow(
-            long index, RecentEntries.Line entry, State state, Map<String, NodeEntry> cells) {
-        this(index, entry, state, cells, 1);
-    }
-
+record LogComparisonRow(LogRun run, State state, Map<String, NodeEntry> cells) implements ViewItem {
     /** The result of comparing all entries at an index. */
     enum State {
         COMMITTED("committed", CellStyle.PLAIN),
@@ -64,7 +58,7 @@ record LogComparisonRow(
         DIFFERS,
         /** The log ends before this index. */
         NONE,
-        /** The fetched part of the log starts after this index. */
+        /** The node's entry was not read. */
         UNKNOWN
     }
 
@@ -107,38 +101,38 @@ record LogComparisonRow(
         List<LogComparisonRow> rows = new ArrayList<>();
         indexes.forEach(
                 (index, lines) -> rows.add(row(index, lines, logs, leader).with(forks)));
-        return folded(rows);
+        return rows;
     }
 
-    /** Makes one row of each run of committed renewals and expiry checks. */
-    private static List<LogComparisonRow> folded(List<LogComparisonRow> rows) {
-        List<LogComparisonRow> folded = new ArrayList<>();
-        for (LogComparisonRow row : rows) {
-            LogComparisonRow run = folded.isEmpty() ? null : folded.getLast();
-            if (run != null
-                    && run.isMaintenance()
-                    && row.isMaintenance()
-                    && run.index + 1 == row.index
-                    && run.entry.term() == row.entry.term()) {
-                folded.set(
-                        folded.size() - 1,
-                        new LogComparisonRow(
-                                row.index, row.entry, row.state, row.cells, run.count + 1));
-            } else {
-                folded.add(row);
-            }
+    /**
+     * Returns the row of committed entries that were read from only one node. The cells go by each
+     * node's commit index, and by the known forks.
+     */
+    static LogComparisonRow committed(LogRun run, List<LogOutline> logs, List<LogFork> forks) {
+        Map<String, NodeEntry> cells = new LinkedHashMap<>();
+        for (LogOutline log : logs) {
+            Kind kind = !log.isMember()
+                    ? Kind.UNKNOWN
+                    : run.lastIndex() <= log.commit()
+                            ? Kind.COMMITTED
+                            : run.lastIndex() > log.last() ? Kind.NONE : Kind.UNKNOWN;
+            cells.put(log.node().name(), new NodeEntry(kind, null));
         }
-        return folded;
+        return new LogComparisonRow(run, State.COMMITTED, cells).with(forks);
     }
 
-    private boolean isMaintenance() {
-        return state == State.COMMITTED && LeaseMaintenance.matches(entry.summary());
+    long index() {
+        return run.lastIndex();
+    }
+
+    RecentEntries.Line entry() {
+        return run.last();
     }
 
     String summary() {
-        return count == 1
-                ? entry.summary()
-                : LeaseMaintenance.describe(count) + ", from " + (index - count + 1);
+        return run.count() == 1
+                ? entry().summary()
+                : LeaseMaintenance.describe(run.count()) + ", from " + run.firstIndex();
     }
 
     /**
@@ -146,7 +140,7 @@ record LogComparisonRow(
      */
     @Nullable
     String by() {
-        return count == 1 ? entry.by() : null;
+        return run.count() == 1 ? entry().by() : null;
     }
 
     /** Marks the entries on a fork as different, even if only one side's entry was read. */
@@ -155,12 +149,11 @@ record LogComparisonRow(
             return this;
         }
         Map<String, NodeEntry> marked = new LinkedHashMap<>(cells);
-        marked.replaceAll((node, cell) -> forks.stream().anyMatch(fork -> fork.covers(node, index))
-                ? new NodeEntry(Kind.DIFFERS, cell.line())
-                : cell);
-        return marked.equals(cells)
-                ? this
-                : new LogComparisonRow(index, entry, State.CONFLICT, marked);
+        marked.replaceAll(
+                (node, cell) -> forks.stream().anyMatch(fork -> fork.covers(node, index()))
+                        ? new NodeEntry(Kind.DIFFERS, cell.line())
+                        : cell);
+        return marked.equals(cells) ? this : new LogComparisonRow(run, State.CONFLICT, marked);
     }
 
     boolean isFork() {
@@ -207,7 +200,8 @@ record LogComparisonRow(
         }
         long committedVersions =
                 committed.stream().map(EntryVersion::of).distinct().count();
-        return new LogComparisonRow(index, entry, state(committedVersions, counts.size()), cells);
+        return new LogComparisonRow(
+                new LogRun(entry), state(committedVersions, counts.size()), cells);
     }
 
     private static RecentEntries.Line leading(
@@ -254,25 +248,29 @@ record LogComparisonRow(
 
     @Override
     public String key() {
-        return String.valueOf(index);
+        return String.valueOf(index());
     }
 
     @Override
     public String text() {
-        return String.join(
-                " ",
-                String.valueOf(index),
-                "term " + entry.term(),
-                entry.type(),
-                state.word,
-                Objects.requireNonNullElse(by(), ""),
-                summary());
+        return LogRun.text(index(), entry().term(), entry().type(), by(), what());
+    }
+
+    /** Returns the summary, after a warning if the nodes disagree. */
+    String what() {
+        return (isFork() ? state.word + ": " : "") + ShortText.orNone(summary());
+    }
+
+    @Override
+    public LogPlace place(DashboardState dashboard) {
+        return new LogPlace.Index(index());
     }
 
     @Override
     public Details details() {
-        Details.Builder all = new Details.Builder("Log entry " + index)
-                .put("index", index)
+        RecentEntries.Line entry = entry();
+        Details.Builder all = new Details.Builder("Log entry " + index())
+                .put("index", index())
                 .put("state", state.word)
                 .put("term", entry.term())
                 .put("type", entry.type())
@@ -287,9 +285,9 @@ record LogComparisonRow(
     }
 
     private void addValues(Details.Builder all) {
-        EntryValues written = entry.values();
+        EntryValues written = entry().values();
         if (written == null) {
-            if (entry.type().equals("command")) {
+            if (entry().type().equals("command")) {
                 all.put("value", "a recording has no values");
             }
             return;
@@ -299,14 +297,14 @@ record LogComparisonRow(
                     .putLines("value", ValueLines.of(value.start(), value.bytes()));
         }
         if (!written.isComplete()) {
-            all.put("in full", "raftctl log show --values --from " + index + " --to " + index);
+            all.put("in full", "raftctl log show --values --from " + index() + " --to " + index());
         }
     }
 
     private static String words(NodeEntry nodeEntry) {
         RecentEntries.Line line = nodeEntry.line();
         return switch (nodeEntry.kind()) {
-            case COMMITTED -> "stored and known as committed";
+            case COMMITTED -> (line == null ? "" : "stored and ") + "known as committed";
             case HELD -> "stored, not yet known as committed";
             case NONE -> "not there yet";
             case UNKNOWN -> "not read";

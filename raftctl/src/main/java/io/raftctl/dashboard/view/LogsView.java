@@ -11,6 +11,7 @@ import io.raftctl.dashboard.canvas.Layout;
 import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.dashboard.model.LogBrowser;
 import io.raftctl.dashboard.view.LogComparisonRow.Kind;
 import io.raftctl.dashboard.view.LogComparisonRow.NodeEntry;
 import io.raftd.protocol.wire.Status;
@@ -18,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** The dashboard's Log view. It shows each log as a bar, and their last entries side by side. */
+/** The dashboard's Log view. It shows each log as a bar, and their entries side by side. */
 final class LogsView implements View<LogComparisonRow> {
     private static final int MIN_ROWS = 4;
     private static final int MIN_BAR_WIDTH = 44;
@@ -32,9 +33,15 @@ final class LogsView implements View<LogComparisonRow> {
     private static final int MARK_WIDTH = 4;
     private static final NodeEntry EMPTY = new NodeEntry(Kind.UNKNOWN, null);
 
+    private final LogBrowser browser;
+
+    LogsView(LogBrowser browser) {
+        this.browser = browser;
+    }
+
     @Override
     public List<LogComparisonRow> items(DashboardState state) {
-        return LogComparisonRow.all(state);
+        return LogRows.of(state, browser);
     }
 
     @Override
@@ -68,14 +75,25 @@ final class LogsView implements View<LogComparisonRow> {
             input.charts().add(layout, 2, List.of(Series.WRITES));
             return;
         }
-        boolean hasCallers = input.items().stream().anyMatch(row -> row.by() != null);
-        Grid<LogComparisonRow> entries =
-                new Grid<>(entryColumns(canvas, nodes, numbered, hasCallers));
-        Panel panel = Panel.of("Entries", inside -> {
-            int rows = inside.rows() > MIN_ROWS ? inside.rows() - 1 : inside.rows();
+        boolean isWide = canvas.columns() >= Canvas.WIDE;
+        // Who wrote a match, and when, is worth more than which nodes have it.
+        List<NodeItem> marked = isWide || input.filter().isEmpty() ? nodes : List.of();
+        Grid<LogComparisonRow> entries = new Grid<>(entryColumns(canvas, marked, numbered, input));
+        LogNotice notice = LogNotice.of(browser, input);
+        String title = input.options().replayed() ? "Entries: only what was recorded" : "Entries";
+        Panel panel = Panel.of(title, inside -> {
+            TextBlock foot = new TextBlock();
+            String indent = inside.columns() > Canvas.NARROW ? "  " : "";
+            if (notice != null) {
+                foot.wrap(inside, indent, notice.text(), notice.style());
+                foot.truncate(Math.max(1, inside.rows() / 2));
+            } else if (inside.rows() > MIN_ROWS) {
+                foot.add(Spans.plain(indent).add(legend(inside)));
+            }
+            int rows = Math.max(0, inside.rows() - foot.rows());
             entries.draw(
                     inside.part(0, 0, inside.columns(), rows), input.items(), input.selected());
-            inside.put(inside.columns() > Canvas.NARROW ? 2 : 0, rows, legend(inside));
+            foot.draw(inside.below(rows));
         });
         layout.add(0, panel.noted(input.count())).rows(MIN_ROWS).growing();
     }
@@ -149,7 +167,10 @@ final class LogsView implements View<LogComparisonRow> {
     }
 
     private static List<GridColumn<LogComparisonRow>> entryColumns(
-            Canvas canvas, List<NodeItem> nodes, boolean numbered, boolean hasCallers) {
+            Canvas canvas,
+            List<NodeItem> nodes,
+            boolean numbered,
+            ViewInput<LogComparisonRow> input) {
         List<GridColumn<LogComparisonRow>> columns = new ArrayList<>();
         columns.add(
                 GridColumn.<LogComparisonRow>right("INDEX", 0, row -> String.valueOf(row.index()))
@@ -163,23 +184,29 @@ final class LogsView implements View<LogComparisonRow> {
                             row -> canvas.glyph(glyph(kind(row, node))))
                     .styled(row -> style(kind(row, node))));
         }
-        columns.add(
-                GridColumn.<LogComparisonRow>left("TYPE", 2, row -> row.entry().type())
-                        .atLeast(7)
-                        .faint());
-        columns.add(GridColumn.<LogComparisonRow>right(
-                        "SIZE", 1, row -> Text.size(row.entry().sizeBytes()))
-                .atLeast(6));
+        boolean isWide = canvas.columns() >= Canvas.WIDE;
+        if (isWide) {
+            columns.add(GridColumn.<LogComparisonRow>left(
+                            "TYPE", 3, row -> row.entry().type())
+                    .atLeast(7)
+                    .faint());
+            columns.add(GridColumn.<LogComparisonRow>right(
+                            "SIZE", 2, row -> Text.size(row.entry().sizeBytes()))
+                    .atLeast(6));
+        }
+        long nowMs = input.state().nowMs();
         columns.add(GridColumn.<LogComparisonRow>left(
                         "TIME",
-                        3,
-                        row -> ShortText.clock(row.entry().timeMs(), row.entry().timeMs()))
+                        1,
+                        row -> isWide
+                                ? ShortText.clock(row.entry().timeMs(), nowMs)
+                                : ShortText.utc(row.entry().timeMs(), nowMs))
                 .faint());
-        if (hasCallers) {
+        if (input.items().stream().anyMatch(row -> row.by() != null)) {
             columns.add(callers(canvas, nodes.size()));
         }
-        columns.add(GridColumn.<LogComparisonRow>rest("WHAT", LogsView::what)
-                .atLeast(canvas.columns() > Canvas.NARROW ? 34 : 24)
+        columns.add(GridColumn.<LogComparisonRow>rest("WHAT", LogComparisonRow::what)
+                .atLeast(isWide ? 34 : 24)
                 .styled(row -> row.state().style));
         return columns;
     }
@@ -189,14 +216,6 @@ final class LogsView implements View<LogComparisonRow> {
         int width = canvas.columns() / 6;
         return GridColumn.left(
                 "BY", fits ? 0 : 1, row -> canvas.fitName(ShortText.orNone(row.by()), width));
-    }
-
-    private static String what(LogComparisonRow row) {
-        String summary = ShortText.orNone(row.summary());
-        return switch (row.state()) {
-            case CONFLICT, DIVERGED -> row.state().word + ": " + summary;
-            case COMMITTED, APPENDED -> summary;
-        };
     }
 
     private static Kind kind(LogComparisonRow row, NodeItem node) {

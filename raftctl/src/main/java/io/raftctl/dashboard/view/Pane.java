@@ -5,10 +5,10 @@ import io.raftctl.dashboard.canvas.Layout;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.KeyBrowser;
+import io.raftctl.dashboard.model.TextFilter;
 import io.raftd.text.Phrases;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * or events. The pane remembers which item the operator has selected and which filter the operator
  * has typed.
  */
-public final class Pane<T extends ViewItem> {
+public sealed class Pane<T extends ViewItem> permits LogPane {
     private final String name;
 
     /** Formats a number of items, such as "3 nodes". */
@@ -54,7 +54,7 @@ public final class Pane<T extends ViewItem> {
     private List<T> cachedItems = List.of();
     private @Nullable DashboardState cachedState;
 
-    private Pane(String name, IntFunction<String> count, View<T> view, boolean followsEnd) {
+    Pane(String name, IntFunction<String> count, View<T> view, boolean followsEnd) {
         this.name = name;
         this.count = count;
         this.view = view;
@@ -62,7 +62,7 @@ public final class Pane<T extends ViewItem> {
     }
 
     /** Creates a pane for each view, ordered by the keyboard shortcuts 1 to 9. */
-    public static List<Pane<?>> all(KeyBrowser keys) {
+    public static List<Pane<?>> all(LogPane log, KeyBrowser keys) {
         IntFunction<String> nodes = n -> Phrases.count(n, "node");
         return List.of(
                 new Pane<>("Overview", nodes, new Overview(), false),
@@ -72,7 +72,7 @@ public final class Pane<T extends ViewItem> {
                         new ElectionsView(),
                         true),
                 new Pane<>("Network", nodes, new NetworkView(), false),
-                new Pane<>("Log", n -> Phrases.count(n, "entry", "entries"), new LogsView(), true),
+                log,
                 new Pane<>("Events", n -> Phrases.count(n, "event"), new EventsView(), true),
                 new Pane<>("Speed", nodes, new SpeedView(), false),
                 new Pane<>("Locks", n -> Phrases.count(n, "lock"), new LocksView(), false),
@@ -101,10 +101,31 @@ public final class Pane<T extends ViewItem> {
         List<T> items = filtered(state);
         int last = items.size() - 1;
         if (last >= 0) {
-            selectedIndex = (int) Math.max(0, Math.min(last, index(items) + by));
-            boolean follows = followsEnd && selectedIndex == last && by > 0;
-            selectedKey = follows ? null : items.get(selectedIndex).key();
+            int position = Math.clamp(index(items) + by, 0, last);
+            boolean follows = showsEnd() && position == last && by > 0;
+            choose(position, follows ? null : items.get(position));
         }
+    }
+
+    /** Selects the first item. */
+    public void moveToStart(DashboardState state) {
+        move(state, -Integer.MAX_VALUE);
+    }
+
+    /** Selects the last item, and in a history also those that come later. */
+    public void moveToEnd(DashboardState state) {
+        move(state, Integer.MAX_VALUE);
+    }
+
+    /** Returns whether the last item is the newest of a history. */
+    boolean showsEnd() {
+        return followsEnd;
+    }
+
+    /** Remembers the selected item and its position. Null follows the newest item. */
+    void choose(int position, @Nullable T item) {
+        selectedIndex = position;
+        selectedKey = item == null ? null : item.key();
     }
 
     /** Selects an item, if it is one of this pane. Returns whether it is. */
@@ -112,22 +133,8 @@ public final class Pane<T extends ViewItem> {
         List<T> items = filtered(state);
         for (int i = 0; i < items.size(); i++) {
             if (items.get(i).key().equals(item.key())) {
-                selectedIndex = i;
-                selectedKey = item.key();
+                choose(i, items.get(i));
                 return true;
-            }
-        }
-        return false;
-    }
-
-    /** Selects the first entry at which the logs differ. Returns whether this pane lists one. */
-    public boolean selectFork(DashboardState state) {
-        if (view instanceof LogsView) {
-            for (T item : items(state)) {
-                if (item instanceof LogComparisonRow row && row.isFork()) {
-                    filter = "";
-                    return select(state, row);
-                }
             }
         }
         return false;
@@ -171,6 +178,10 @@ public final class Pane<T extends ViewItem> {
         return view instanceof Overview || view instanceof NetworkView || view instanceof SpeedView;
     }
 
+    public boolean zooms() {
+        return view instanceof Overview || listsElections();
+    }
+
     public boolean listsKeys() {
         return view instanceof KeysView;
     }
@@ -201,11 +212,10 @@ public final class Pane<T extends ViewItem> {
 
     public void draw(Canvas canvas, DashboardState state, Zoom zoom, DashboardOptions options) {
         List<T> items = filtered(state);
-        boolean follows = followsEnd && selectedKey == null && !items.isEmpty();
-        String words = count.apply(items.size())
-                + (follows ? ", following" : "")
-                + (order == 0 ? "" : ", by " + view.orders().get(order).name())
-                + (filter.isEmpty() ? "" : "; filter: " + filter);
+        String words = describe(items.size());
+        if (!filter.isEmpty()) {
+            words += (words.isEmpty() ? "" : "; ") + "filter: " + filter;
+        }
         Layout layout = new Layout(canvas);
         view.arrange(
                 layout,
@@ -214,12 +224,23 @@ public final class Pane<T extends ViewItem> {
         layout.draw();
     }
 
+    /** Says how many items there are, and whether they are followed or sorted. */
+    String describe(int items) {
+        return count.apply(items)
+                + (isFollowing() && items > 0 ? ", following" : "")
+                + (order == 0 ? "" : ", by " + view.orders().get(order).name());
+    }
+
+    boolean isFollowing() {
+        return followsEnd && selectedKey == null;
+    }
+
     /**
      * Returns all items. The result is cached until the state changes. States are compared by
      * identity, because equals() is expensive.
      */
     @SuppressWarnings("ReferenceEquality")
-    private List<T> items(DashboardState state) {
+    final List<T> items(DashboardState state) {
         if (cachedState != state) {
             cachedState = state;
 
@@ -234,18 +255,16 @@ public final class Pane<T extends ViewItem> {
         return order == 0 ? cachedItems : sorted;
     }
 
-    private List<T> filtered(DashboardState state) {
-        String wanted = filter.toLowerCase(Locale.ROOT);
+    List<T> filtered(DashboardState state) {
+        TextFilter wanted = new TextFilter(filter);
         List<T> all = items(state);
-        return wanted.isEmpty()
+        return filter.isEmpty()
                 ? all
-                : all.stream()
-                        .filter(item -> item.text().toLowerCase(Locale.ROOT).contains(wanted))
-                        .toList();
+                : all.stream().filter(item -> wanted.matches(item.text())).toList();
     }
 
     /** Returns the position of the selected item, or -1 if the list is empty. */
-    private int index(List<T> items) {
+    int index(List<T> items) {
         if (selectedKey == null) {
             return followsEnd ? items.size() - 1 : Math.min(0, items.size() - 1);
         }

@@ -35,10 +35,17 @@ public final class ClusterLog implements NodeLog {
     /** In the order in which the nodes are tried. */
     private final List<Retained> retainedByNode = new ArrayList<>();
 
-    /** Asks the nodes, the preferred one first, what they have. Fails only if none can say. */
+    private final List<Failure> failures = new ArrayList<>();
+
+    /** Works like {@link #ClusterLog(ClusterProbe, List)}, and says which nodes are left out. */
     public ClusterLog(Globals globals, ClusterProbe probe, List<String> nodes) {
+        this(probe, nodes);
+        failures.forEach(failure -> globals.say(String.valueOf(failure.getMessage())));
+    }
+
+    /** Asks the nodes, the preferred one first, what they have. Fails only if none can say. */
+    public ClusterLog(ClusterProbe probe, List<String> nodes) {
         this.probe = probe;
-        List<Failure> failures = new ArrayList<>();
         for (String node : nodes) {
             try {
                 retainedByNode.add(new Retained(node, at(node).retained()));
@@ -51,7 +58,6 @@ public final class ClusterLog implements NodeLog {
         if (retainedByNode.isEmpty()) {
             throw failures.getFirst();
         }
-        failures.forEach(failure -> globals.say(String.valueOf(failure.getMessage())));
     }
 
     /** Returns the log as the nodes have it after every write that was answered so far. */

@@ -70,7 +70,10 @@ class DashboardTerminalTest {
 
     private void run() {
         Dashboard dashboard = new Dashboard(
-                new DashboardOptions(true, false, true, null, 100, null), new NoActions(), null);
+                new DashboardOptions(true, false, true, null, 100, null),
+                new NoActions(),
+                null,
+                null);
         end.completeAsync(() -> {
             try {
                 return terminal.run(dashboard, System::currentTimeMillis, 50);

@@ -34,16 +34,16 @@ class DialogTest {
 
     private static UiEvent planned(Action action, int exit, String... lines) {
         return new UiEvent.Answered(
-                new Answer(action, true, exit, List.of(lines), List.of(), null));
+                new Answer(action, true, exit, List.of(lines), List.of(), null, null));
     }
 
     private static UiEvent done(Action action, int exit, String... lines) {
         return new UiEvent.Answered(
-                new Answer(action, false, exit, List.of(lines), List.of(), null));
+                new Answer(action, false, exit, List.of(lines), List.of(), null, null));
     }
 
-    private String bottom() {
-        return screen.lines().get(23);
+    private String message() {
+        return screen.lines().get(22);
     }
 
     @Test
@@ -98,7 +98,7 @@ class DialogTest {
             List<String> output = exit == 0 ? List.of() : List.of("old progress");
             Problem problem = exit == 0 ? null : new Problem("a line", List.of("  next: a step"));
             screen.on(new UiEvent.Answered(
-                    new Answer(transfer, false, exit, output, List.of(), problem)));
+                    new Answer(transfer, false, exit, output, List.of(), null, problem)));
             assertThat(screen.text())
                     .contains(endings.get(exit), "▸[ Close ]")
                     .doesNotContain("old progress", "(" + exit + ")");
@@ -112,16 +112,16 @@ class DialogTest {
     }
 
     @Test
-    void showsOutcomeOnBottomLineAfterDialogCloses() {
+    void showsOutcomeAboveTheKeysAfterDialogCloses() {
         Action transfer = new Action.TransferLeadership("n2");
         screen.type("jT").on(planned(transfer, 0)).press(KeyType.ArrowRight, KeyType.Enter);
         screen.press(KeyType.Escape);
-        assertThat(bottom()).isEqualTo("Handing leadership to n2...");
+        assertThat(message()).isEqualTo("Handing leadership to n2...");
         screen.type("S");
-        assertThat(bottom()).isEqualTo("Another change is still in progress");
+        assertThat(message()).isEqualTo("Another change is still in progress");
         assertThat(actions.planned).hasSize(1);
         screen.on(done(transfer, 10));
-        assertThat(bottom()).startsWith("? Unknown: the change may still happen");
+        assertThat(message()).startsWith("? Unknown: the change may still happen");
         screen.type("S");
         assertThat(actions.planned).hasSize(2);
     }
@@ -179,6 +179,7 @@ class DialogTest {
                         6,
                         List.of(),
                         List.of(),
+                        null,
                         new Problem("2 needed", List.of()))));
         assertThat(screen.text()).contains("✖ Not possible: 2 needed");
         screen.type("n3").press(KeyType.Tab, KeyType.Tab, KeyType.Enter);
@@ -191,7 +192,7 @@ class DialogTest {
     @Test
     void removeRequiresSelectedMember() {
         screen.type("/nobody").press(KeyType.Enter).type("R");
-        assertThat(bottom()).isEqualTo("No member is selected");
+        assertThat(message()).isEqualTo("No member is selected");
         assertThat(actions.planned).isEmpty();
     }
 
@@ -241,7 +242,7 @@ class DialogTest {
         assertThat(screen.type("T").text()).contains("(x) n2");
         screen.press(KeyType.ArrowDown).on(planned(transfer, 0));
         assertThat(screen.lines().get(9)).contains("╭─ Transfer leadership");
-        assertThat(screen.lines().get(22)).contains("╰─ Tab next   Enter choose   Esc cancel ─");
+        assertThat(screen.lines().get(23)).isEqualTo("Tab next  Enter choose  Esc cancel");
         screen.press(KeyType.Tab, KeyType.Enter).on(done(transfer, 0));
         cluster.elect().lead("n3", 4).change("n1", status -> status.setDiskFreeBytes(64 << 20));
         cluster.event(
@@ -253,15 +254,15 @@ class DialogTest {
                         "│   No leader for 14 ms.",
                         "│ ▲ n1 has 64 MiB of disk left",
                         "│   next: free space");
-        assertThat(screen.lines().get(22)).contains("╰─ Enter close ─");
+        assertThat(screen.lines().get(23)).isEqualTo("Enter close");
     }
 
     @Test
     void transferNeedsLeaderAndSuccessor() {
         screen.on(cluster.silenceAll().poll()).type("T");
-        assertThat(bottom()).startsWith("There is no leader");
+        assertThat(message()).startsWith("There is no leader");
         screen.on(new PollFixture(1).poll()).type("T");
-        assertThat(bottom()).isEqualTo("No other voter can take over");
+        assertThat(message()).isEqualTo("No other voter can take over");
         assertThat(actions.planned).isEmpty();
     }
 
@@ -308,7 +309,7 @@ class DialogTest {
         for (String keys : List.of("T", "S", "jjR")) {
             small.type(keys).on(planned(actions.planned.getLast(), 0, "Now", "After"));
             assertThat(small.text())
-                    .contains("HEALTHY", "The same as", "▸[ Cancel ]", "Esc cancel ─");
+                    .contains("HEALTHY", "The same as", "▸[ Cancel ]", "─╯", "Esc cancel");
             small.press(KeyType.Escape);
         }
     }
@@ -326,6 +327,7 @@ class DialogTest {
                 List.of(
                         new TextPage.Line(Tone.WARNING, "WARNING NO_SPARE: a risk"),
                         new TextPage.Line(Tone.PLAIN, "  next: a step")),
+                null,
                 null)));
         assertThat(readonly.text()).contains("▲ WARNING NO_SPARE: a risk", "  next: a step");
         assertThat(readonly.type("d").press(KeyType.Escape).text()).doesNotContain("Doctor");
@@ -343,7 +345,7 @@ class DialogTest {
         List<String> lines =
                 IntStream.range(0, 90).mapToObj(i -> "line " + i + ".").toList();
         readonly.on(new UiEvent.Answered(
-                new Answer(actions.planned.get(0), true, 0, lines, List.of(), null)));
+                new Answer(actions.planned.get(0), true, 0, lines, List.of(), null, null)));
         assertThat(readonly.text()).contains("line 89.").doesNotContain("line 0.");
         Action follow = actions.planned.get(0);
         String[] more =
@@ -353,6 +355,44 @@ class DialogTest {
         assertThat(readonly.press(KeyType.Escape).type("c").text()).contains("Settings of n1");
         assertThat(actions.planned)
                 .hasExactlyElementsOfTypes(Action.Messages.class, Action.Settings.class);
+    }
+
+    @Test
+    void messagesCanBeFilteredAndPaused() {
+        screen.type("l");
+        Action follow = actions.planned.getFirst();
+        screen.on(planned(follow, 0, "lost the Quorum", "role changed")).type("/quorum");
+        assertThat(screen.hasQuit()).isFalse();
+        assertThat(screen.press(KeyType.Enter).text())
+                .contains("lost the Quorum", "filter: quorum")
+                .doesNotContain("role changed");
+
+        screen.type("p").on(planned(follow, 0, "lost the Quorum", "role changed", "has a quorum"));
+        assertThat(screen.text()).contains("paused").doesNotContain("has a quorum");
+        assertThat(screen.type("p").text()).contains("has a quorum");
+        assertThat(screen.type("/!").text()).contains("No match in the 3 lines of this window");
+        assertThat(screen.press(KeyType.Enter, KeyType.Escape).text()).contains("role changed");
+        assertThat(screen.press(KeyType.Escape).text()).doesNotContain("Messages of n1");
+    }
+
+    @Test
+    void lastLineOffersOnlyTheKeysOfTheWindowOnTop() {
+        assertThat(screen.type("l").lines().getLast()).isEqualTo("Esc close  / filter  q quit");
+        assertThat(screen.press(KeyType.Escape).type("?").lines().getLast())
+                .isEqualTo("Esc close  q quit");
+        assertThat(screen.press(KeyType.Escape).type("S").lines().getLast())
+                .isEqualTo("Tab next  Enter choose  Esc cancel");
+    }
+
+    @Test
+    void resultOfAClosedDialogDoesNotHideTheKeys() {
+        Action take = new Action.TakeSnapshot("n1");
+        screen.type("S").on(planned(take, 0, "the plan"));
+        screen.press(KeyType.Tab, KeyType.Enter, KeyType.Escape).type("l");
+        screen.on(
+                new UiEvent.Answered(new Answer(take, false, 0, List.of(), List.of(), null, null)));
+        assertThat(screen.lines().get(22)).contains("n1 has a current snapshot");
+        assertThat(screen.lines().get(23)).startsWith("Esc close");
     }
 
     @Test
@@ -404,7 +444,7 @@ class DialogTest {
             TestScreen other = open(options);
             for (String key : List.of("T", "S", "A", "R")) {
                 other.type(key);
-                assertThat(other.lines().get(23))
+                assertThat(other.lines().get(22))
                         .isEqualTo(
                                 options.replayed()
                                         ? "A replay cannot change the cluster"

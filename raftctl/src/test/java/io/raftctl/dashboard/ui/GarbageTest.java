@@ -66,6 +66,7 @@ class GarbageTest {
             Dashboard dashboard = new Dashboard(
                     new DashboardOptions(false, ascii, true, null, 500, null),
                     new FakeActionRunner(),
+                    null,
                     null);
             dashboard.on(new UiEvent.Resized(200, 50));
             dashboard.on(poll);

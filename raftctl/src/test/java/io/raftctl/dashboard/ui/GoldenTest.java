@@ -48,6 +48,7 @@ class GoldenTest {
     @TestFactory
     Stream<DynamicTest> screensMatchGoldenFiles() {
         lockView();
+        logSearch();
         edgeCases();
         popups();
         transferAndSnapshotDialogs();
@@ -60,6 +61,7 @@ class GoldenTest {
     @Test
     void everyGoldenFileIsUsed() throws IOException {
         lockView();
+        logSearch();
         edgeCases();
         popups();
         transferAndSnapshotDialogs();
@@ -98,6 +100,31 @@ class GoldenTest {
             screen.on(cluster.pass(500).poll());
         }
         return screen;
+    }
+
+    private void logSearch() {
+        for (int columns : List.of(60, 80, 160)) {
+            FakeLogReader log = new FakeLogReader();
+            TestScreen screen = log.open(new FakeActionRunner(), columns, columns == 60 ? 15 : 24);
+            screens.put(
+                    "log-found-" + columns,
+                    log.answerAll(screen.type("/precious").press(KeyType.Enter)));
+        }
+        FakeLogReader log = new FakeLogReader();
+        TestScreen searching = log.open(new FakeActionRunner(), 80, 24).type("/precious");
+        screens.put("log-searching", log.answer(searching.press(KeyType.Enter), 3));
+        screens.put(
+                "log-go-to",
+                log.answerAll(log.open(new FakeActionRunner(), 80, 24)
+                        .type(":4000")
+                        .press(KeyType.Enter)));
+        screens.put(
+                "undo",
+                log.answerAll(log.open(new FakeActionRunner(), 80, 24)
+                                .type("/precious")
+                                .press(KeyType.Enter))
+                        .type("U")
+                        .on(LogViewTest.UNDO_PLAN));
     }
 
     private void lockView() {
@@ -331,13 +358,14 @@ class GoldenTest {
     private static UiEvent answer(Action action, boolean planned, int exit, List<String> lines) {
         return new UiEvent.Answered(
                 exit == 0
-                        ? new Answer(action, planned, 0, lines, List.of(), null)
+                        ? new Answer(action, planned, 0, lines, List.of(), null, null)
                         : new Answer(
                                 action,
                                 planned,
                                 exit,
                                 List.of(),
                                 List.of(),
+                                null,
                                 new Problem(lines.get(0), lines.subList(1, lines.size()))));
     }
 }

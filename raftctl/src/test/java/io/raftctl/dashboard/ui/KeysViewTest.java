@@ -18,7 +18,7 @@ class KeysViewTest {
     private final FakeKeyReader keys = new FakeKeyReader();
     private final PollFixture cluster = new PollFixture(3);
     private final TestScreen screen = new TestScreen(
-                    new Dashboard(TestScreen.plain(), new FakeActionRunner(), keys), 100, 24)
+                    new Dashboard(TestScreen.plain(), new FakeActionRunner(), keys, null), 100, 24)
             .on(cluster.poll());
 
     private String answered() {

@@ -7,11 +7,9 @@ import com.googlecode.lanterna.input.KeyStroke;
 import com.googlecode.lanterna.input.KeyType;
 import com.googlecode.lanterna.input.MouseAction;
 import com.googlecode.lanterna.input.MouseActionType;
-
 import io.raftctl.dashboard.model.ActionRunner;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.UiEvent;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -23,7 +21,7 @@ final class TestScreen {
     private final int rows;
 
     TestScreen(DashboardOptions options, ActionRunner actions, int columns, int rows) {
-        this(new Dashboard(options, actions, null), columns, rows);
+        this(new Dashboard(options, actions, null, null), columns, rows);
     }
 
     TestScreen(Dashboard dashboard, int columns, int rows) {

@@ -146,7 +146,7 @@ public final class SampleLog {
         return this;
     }
 
-    private void command(Command command) {
+    public void command(Command command) {
         command(new UUID(1, 2), command);
     }
 
