@@ -177,11 +177,13 @@ final class BetweenElections {
      */
     List<Outage> outages() {
         Stalls stalls = new Stalls(
-                former, e -> next != null && journals.has(e) && journals.timeMs(e) > next.timeMs());
+                former,
+                journals,
+                e -> next != null && journals.has(e) && journals.timeMs(e) > next.timeMs());
         List<Outage> outages = new ArrayList<>(stalls.ended());
         Outage stall = stalledOnWaking(stalls) ? null : stalls.open();
         if (stall != null && next != null) {
-            outages.add(stall.followedBy(vacancy(), stalls.openUntil(next.timeMs(), journals)));
+            outages.add(stall.followedBy(vacancy(), stalls.openUntil(next.timeMs())));
         } else if (stall != null) {
             outages.add(vacancy == null ? stall : stall.followedBy(vacancy, null));
         } else if (vacancy != null) {
@@ -200,7 +202,7 @@ final class BetweenElections {
         if (stalls.open() == null || vacancy == null || loss.fate() != Kind.PAUSED) {
             return false;
         }
-        Long beforeLossMs = stalls.openUntil(loss.timeMs(), journals);
+        Long beforeLossMs = stalls.openUntil(loss.timeMs());
         return beforeLossMs != null && beforeLossMs < 0;
     }
 
@@ -307,19 +309,31 @@ final class BetweenElections {
             return row(
                     loss.isDated() ? loss.timeMs() : end.timeMs(),
                     end.node() + " " + EventText.sentence(end),
-                    cutOff
-                            ? end.node() + " was cut off"
-                            : EventText.wereSilent(former.events().silentVoters()));
+                    cutOff ? end.node() + " was cut off" : silence());
         }
         if (!lackedQuorum()) {
             return null;
         }
         // The short reason can be "n1 and n2 failed", but only if all of these nodes did fail. A
-        // node that was cut off or removed has not failed, so describe each fault in that case.
+        // node that was cut off, removed or stopped has not, so describe each fault in that case.
         boolean failed = kinds(obstacles.all())
-                .noneMatch(kind -> kind == Kind.CUT_OFF || kind == Kind.REMOVED);
-        String why = failed ? Phrases.and(nodes(blamed())) + " failed" : faults();
+                .noneMatch(Set.of(Kind.CUT_OFF, Kind.REMOVED, Kind.STOPPED)::contains);
+        String why = failed
+                ? Phrases.and(nodes(blamed())) + " failed"
+                : String.join(", ", OutageFactor.faults(blamed()));
         return row(loss.timeMs(), "the quorum was lost: " + faults(), why);
+    }
+
+    /** Describes the voters that the former leader missed when it lost its quorum. */
+    String silence() {
+        List<String> silent = former.events().silentVoters();
+        List<OutageFactor> stops = silent.stream()
+                .sorted()
+                .map(voter -> new OutageFactor(voter, Kind.STOPPED))
+                .toList();
+        return !stops.isEmpty() && obstacles.all().containsAll(stops)
+                ? OutageFactor.faults(stops).getFirst()
+                : EventText.wereSilent(silent);
     }
 
     private LeaderChange row(long timeMs, String sentence, String why) {

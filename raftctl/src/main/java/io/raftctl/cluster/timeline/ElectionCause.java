@@ -175,10 +175,8 @@ final class ElectionCause {
             boolean paused = after.loss.fate() == Kind.PAUSED;
             return Words.after(former + (paused ? " was paused" : " was cut off"), "");
         }
-        List<String> silent = after.former.events().silentVoters();
-        return Words.after(
-                former + " lost its quorum",
-                silent.isEmpty() ? "" : " (" + EventText.wereSilent(silent) + ")");
+        boolean named = !after.former.events().silentVoters().isEmpty();
+        return Words.after(former + " lost its quorum", named ? " (" + after.silence() + ")" : "");
     }
 
     private Words restart() {

@@ -59,6 +59,9 @@ final class NodeIntervals {
             read(e);
             previous = e;
         }
+        if (absence == Kind.STOPPED) {
+            open.put(absence, previous.timeMs());
+        }
         open.forEach((kind, fromMs) -> add(new Fault(kind, fromMs, Long.MAX_VALUE)));
     }
 

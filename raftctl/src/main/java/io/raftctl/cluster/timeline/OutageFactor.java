@@ -59,20 +59,21 @@ public record OutageFactor(String node, Kind kind, List<String> peers) {
     }
 
     /**
-     * Describes each fault in a phrase. Several nodes that were {@link Kind#BEHIND} share one
-     * phrase, such as "n2 and n3 were slow to acknowledge entries".
+     * Describes each fault in a phrase. Several nodes that were {@link Kind#BEHIND} or
+     * {@link Kind#STOPPED} share one phrase, such as "n2 and n3 were stopped".
      */
     static List<String> faults(List<OutageFactor> factors) {
-        List<String> behind = factors.stream()
-                .filter(each -> each.kind == Kind.BEHIND)
+        return factors.stream().map(each -> each.among(factors)).distinct().toList();
+    }
+
+    private String among(List<OutageFactor> factors) {
+        List<String> alike = factors.stream()
+                .filter(each -> each.kind == kind)
                 .map(each -> each.node)
                 .toList();
-        return factors.stream()
-                .map(each -> each.kind == Kind.BEHIND && behind.size() > 1
-                        ? Phrases.and(behind) + " were slow to acknowledge entries"
-                        : each.fault())
-                .distinct()
-                .toList();
+        return alike.size() > 1 && (kind == Kind.BEHIND || kind == Kind.STOPPED)
+                ? Phrases.and(alike) + kind.fault.replace(" was ", " were ")
+                : fault();
     }
 
     /** Describes how the fault ended, such as "n2 was started". */

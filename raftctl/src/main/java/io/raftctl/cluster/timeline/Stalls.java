@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * whenever it becomes able or unable to commit, or the faults of its voters change.
  */
 final class Stalls {
+    private final AlignedJournals journals;
     private final List<Report> reports = new ArrayList<>();
     private final List<Outage> ended = new ArrayList<>();
     private @Nullable Outage open;
@@ -33,11 +34,13 @@ final class Stalls {
     /**
      * Finds the stalls that the winner of {@code election} had during its term.
      *
+     * @param journals show why a voter did not answer the leader
      * @param replaced tests whether another node had already been elected at the time of a given
      *     event. A pause of the leader's process is not counted as a stall if it ended after such
      *     an election, because the node did not remain the leader.
      */
-    Stalls(WonElection election, Predicate<NodeEvent> replaced) {
+    Stalls(WonElection election, AlignedJournals journals, Predicate<NodeEvent> replaced) {
+        this.journals = journals;
         read(election.events(), election.leader(), replaced);
         int first = 0;
         for (int i = 0; i < reports.size(); i++) {
@@ -60,7 +63,13 @@ final class Stalls {
             if (e.is(EventType.STEPPED_DOWN) || e.is(EventType.STARTED)) {
                 break;
             } else if (e.is(EventType.QUORUM_CHANGED)) {
-                reports.add(new Report(e, e.commits(), e.voterFaults()));
+                reports.add(new Report(
+                        e,
+                        e.commits(),
+                        e.voterFaults().stream()
+                                .map(fault -> explained(fault, e))
+                                .distinct()
+                                .toList()));
             } else if (e.is(EventType.PAUSED)
                     && !replaced.test(e)
                     && (reports.isEmpty() || reports.getLast().commits)
@@ -72,6 +81,19 @@ final class Stalls {
                 ended.add(new Outage(e.timeMs() - e.pausedMs(), e.term(), pause, others, end));
             }
         }
+    }
+
+    /** Replaces what the leader saw of a voter with the stop or pause in that voter's journal. */
+    private OutageFactor explained(OutageFactor seen, NodeEvent report) {
+        if (seen.kind() != Kind.SILENT && seen.kind() != Kind.BEHIND || !journals.has(report)) {
+            return seen;
+        }
+        long ms = journals.timeMs(report);
+        return journals.faults(seen.node(), ms - LeaderLoss.WAKING_MS, ms).stream()
+                .filter(fault -> fault.kind() == Kind.STOPPED || fault.kind() == Kind.PAUSED)
+                .map(fault -> new OutageFactor(seen.node(), fault.kind()))
+                .findFirst()
+                .orElse(seen);
     }
 
     private List<OutageFactor> faultsBefore(int report) {
@@ -153,12 +175,11 @@ final class Stalls {
 
     /**
      * Returns how many ms lie between the start of the unfinished stall ({@link #open}) and
-     * {@code endMs}. {@code journals} converts the times of all nodes to one common clock, and
-     * {@code endMs} must be a time on that clock. Returns null if the leader's times cannot be
-     * converted.
+     * {@code endMs}, which is a time on the common clock of the {@link AlignedJournals}. Returns
+     * null if the leader's times cannot be converted.
      */
     @Nullable
-    Long openUntil(long endMs, AlignedJournals journals) {
+    Long openUntil(long endMs) {
         Report last = reports.getLast();
         return journals.has(last.event)
                 ? (Long) (endMs + journals.ahead(last.event.node()) - last.blockedSinceMs())

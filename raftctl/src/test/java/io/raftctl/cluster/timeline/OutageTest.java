@@ -98,6 +98,47 @@ class OutageTest {
                         "20 s | n3 was down | n2 was down | n3 was started; n1 was elected");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"silent", "behind", ""})
+    void votersThatAreStillStoppedAreNotCalledSilent(String reported) {
+        journals.event("n2", "stopping", 1).event("n3", "stopping", 1).pause(2000);
+        if (!reported.isEmpty()) {
+            reports(false, 2000, reported, "n2", "n3");
+        }
+        stepsDown().pause(8000).silence("n1", 1, null, 8000);
+        assertThat(stories(journals.all()))
+                .containsExactly("unknown | n2 was stopped; n3 was stopped | no end is recorded");
+        assertThat(ElectionHistory.read(journals.all()).changes().getLast().why())
+                .isEqualTo("n2 and n3 were stopped: no quorum");
+    }
+
+    @Test
+    void stoppedVoterProlongsAStall() {
+        journals.event("n2", "stopping", 1).pause(60_000);
+        reports(true, null, "silent", "n2");
+        journals.event(
+                        "n1",
+                        "quorum_changed",
+                        1,
+                        "silent",
+                        List.of("n2"),
+                        "diskFull",
+                        List.of("n3"))
+                .pause(9000);
+        reports(true, 9000, "silent", "n2");
+        assertThat(stories(journals.all()))
+                .containsExactly(
+                        "9 s | n3's disk was full | n2 was stopped | n3's disk had space again");
+    }
+
+    @Test
+    void stoppedLeaderHasNotFailed() {
+        journals.event("n2", "stopping", 1).pause(5000).event("n1", "stopping", 1);
+        journals.pause(9000).silence("n3", 1, "n1", 9000);
+        assertThat(ElectionHistory.read(journals.all()).changes().getLast().why())
+                .isEqualTo("n1 and n2 were stopped: no quorum");
+    }
+
     @Test
     void votersThatRanAreNotBlamedForTheirSilence() {
         stepsDown().silence("n2", 1, "n1", 1000).silence("n3", 1, "n1", 1000).pause(19_000);
