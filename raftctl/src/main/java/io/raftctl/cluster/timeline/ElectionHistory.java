@@ -34,7 +34,7 @@ public record ElectionHistory(
     public static ElectionHistory read(Collection<NodeEvent> journals) {
         List<NodeEvent> events = JournalCopies.merged(journals);
         NavigableMap<Long, TermEvents> terms = new TreeMap<>();
-        for (NodeEvent e : EventOrder.ordered(events)) {
+        for (NodeEvent e : EventOrder.byOwnTerm(events)) {
             terms.computeIfAbsent(e.term(), TermEvents::new).add(e);
         }
         JournalCoverage coverage = new JournalCoverage(

@@ -12,15 +12,16 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Merges the events from several nodes' journals (their local lists of events, such as votes) into
  * one timeline.
  *
- * <p>Events are ordered by term first, because the term is the only clock that the nodes share.
- * Within a term, a cause precedes its effects regardless of timestamps. Independent events are
- * ordered by timestamp.
+ * <p>Events are ordered by the {@link ClusterTerms cluster's term} first, because the term is the
+ * only clock that the nodes share. Within a term, a cause precedes its effects regardless of
+ * timestamps. Independent events are ordered by timestamp.
  */
 public final class EventOrder {
     private static final Comparator<Vertex> BY_TIME = Comparator.<Vertex>comparingLong(
@@ -47,10 +48,20 @@ public final class EventOrder {
 
     /** Returns the events in timeline order, without duplicates. */
     public static List<NodeEvent> ordered(Collection<NodeEvent> events) {
+        return ordered(events, new ClusterTerms(events)::of);
+    }
+
+    /** Works like {@link #ordered}, but puts each event into the term that it names. */
+    static List<NodeEvent> byOwnTerm(Collection<NodeEvent> events) {
+        return ordered(events, NodeEvent::term);
+    }
+
+    private static List<NodeEvent> ordered(
+            Collection<NodeEvent> events, ToLongFunction<NodeEvent> termOf) {
         Map<Long, List<Vertex>> terms = new TreeMap<>();
         Set<NodeEvent> once = new HashSet<>(events);
-        once.forEach(
-                e -> terms.computeIfAbsent(e.term(), term -> new ArrayList<>()).add(new Vertex(e)));
+        once.forEach(e -> terms.computeIfAbsent(termOf.applyAsLong(e), _ -> new ArrayList<>())
+                .add(new Vertex(e)));
         List<NodeEvent> ordered = new ArrayList<>(once.size());
         terms.values().forEach(vertices -> order(vertices, ordered));
         return ordered;
@@ -135,13 +146,13 @@ public final class EventOrder {
      */
     private static List<@Nullable Object> ownKey(NodeEvent e) {
         return switch (e.kind()) {
-            case PREVOTE_REQUESTED, VOTE_REQUESTED -> key(e.kind(), e.node());
+            case PREVOTE_REQUESTED, VOTE_REQUESTED -> key(e, e.kind(), e.node());
             case PREVOTE, VOTE -> {
                 boolean cast = e.node().equals(e.voter());
-                yield cast ? key(e.kind(), e.candidate(), e.node()) : List.of();
+                yield cast ? key(e, e.kind(), e.candidate(), e.node()) : List.of();
             }
-            case LEADER_ELECTED -> key(e.kind(), e.node());
-            case SNAPSHOT_INSTALLED -> key(e.kind(), e.node(), e.index());
+            case LEADER_ELECTED -> key(e, e.kind(), e.node());
+            case SNAPSHOT_INSTALLED -> key(e, e.kind(), e.node(), e.index());
             default -> List.of();
         };
     }
@@ -157,19 +168,20 @@ public final class EventOrder {
                 boolean cast = e.node().equals(e.voter());
                 yield cast
                         ? key(
+                                e,
                                 e.is(EventType.VOTE)
                                         ? EventType.VOTE_REQUESTED
                                         : EventType.PREVOTE_REQUESTED,
                                 e.candidate())
-                        : key(e.kind(), e.node(), e.voter());
+                        : key(e, e.kind(), e.node(), e.voter());
             }
-            case LEADER_CHANGED, ELECTION_LEARNED -> key(EventType.LEADER_ELECTED, e.leader());
-            case SNAPSHOT_SENT -> key(EventType.SNAPSHOT_INSTALLED, e.to(), e.index());
+            case LEADER_CHANGED, ELECTION_LEARNED -> key(e, EventType.LEADER_ELECTED, e.leader());
+            case SNAPSHOT_SENT -> key(e, EventType.SNAPSHOT_INSTALLED, e.to(), e.index());
             default -> List.of();
         };
     }
 
-    private static List<@Nullable Object> key(@Nullable Object... parts) {
-        return Arrays.asList(parts);
+    private static List<@Nullable Object> key(NodeEvent e, @Nullable Object... parts) {
+        return Arrays.asList(e.term(), Arrays.asList(parts));
     }
 }

@@ -44,9 +44,9 @@ public final class EventsCommand extends Verb {
     public EventsCommand() {
         super(Effect.READS_CLUSTER, """
                 List what happened on all nodes
-                Sorts the events by Raft term. Within a term, an event comes after the events that
-                caused it, even if the nodes' clocks disagree. Unrelated events are sorted by time
-                (UTC).
+                Sorts the events by the cluster's Raft term. Within a term, an event comes after
+                the events that caused it, even if the nodes' clocks disagree. Unrelated events are
+                sorted by time (UTC).
                 -o wide adds the term and shows long details in full.
                 Reads the events of all nodes that answer, and warns about each node that does not
                 answer.

@@ -8,6 +8,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests how the events of several nodes are ordered: first by term, then causes before effects,
@@ -58,6 +60,40 @@ class EventOrderTest {
         assertThat(EventOrder.ordered(journals.all()))
                 .extracting(NodeEvent::term)
                 .containsExactly(2L, 3L, 4L);
+    }
+
+    /** Term 0 is that of a node with an empty disk. */
+    @ParameterizedTest
+    @CsvSource({"started, 0", "started, 1", "paused, 1", "stepped_down, 1", "election_timeout, 1"})
+    void eventsOfANodeThatHasMissedAnElectionAreNotSortedBeforeIt(String type, long term) {
+        JournalFixture journals = election(0)
+                .pause(9000)
+                .event("n1", "snapshot_taken", 2)
+                .event("n3", type, term)
+                .event("n3", "storage_fault", term);
+        assertThat(EventOrder.ordered(journals.all())).isEqualTo(journals.all());
+        journals.follows("n3", "n1", 2).learns("n3", "n3", 1, 900_000);
+        assertThat(EventOrder.ordered(journals.all())).isEqualTo(journals.all());
+    }
+
+    @Test
+    void preVotesThatLedToNothingAreNotSortedLast() {
+        JournalFixture journals = election(0)
+                .silence("n2", 2, "n1", 1000)
+                .event("n2", "prevote_requested", 3, "candidate", "n2")
+                .event("n1", "snapshot_taken", 2);
+        assertThat(EventOrder.ordered(journals.all())).isEqualTo(journals.all());
+    }
+
+    @Test
+    void fastClockMovesNoEventPastTheTermThatItsNodeJoinedNext() {
+        JournalFixture journals = new JournalFixture()
+                .skew("n3", 3_600_000)
+                .wins("n1", 1, 4, "n1", "n2")
+                .event("n3", "started", 0)
+                .follows("n3", "n1", 1)
+                .wins("n2", 2, 4, "n1", "n2");
+        assertThat(EventOrder.ordered(journals.all())).isEqualTo(journals.all());
     }
 
     @Test
