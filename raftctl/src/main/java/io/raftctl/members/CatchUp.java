@@ -124,7 +124,10 @@ final class CatchUp {
         String heard = fitness == Fitness.FIT || fitness == Fitness.LAGGING
                 ? ""
                 : ", and " + fitness.phrase;
-        return "it has entries up to index " + progress.matchIndex() + heard;
+        return (progress.match() == null
+                        ? "it has confirmed no entry"
+                        : "it has entries up to index " + progress.matchIndex())
+                + heard;
     }
 
     private void show(ClusterView view, @Nullable NodeView node, long now) {
@@ -139,7 +142,10 @@ final class CatchUp {
             transfer.show(job.progress());
             return;
         }
-        long left = progress.lagEntries();
+        Long left = progress.lag();
+        if (left == null) {
+            return;
+        }
         Long millis = millisLeft(new Sample(now, left));
         job.progress()
                 .show(

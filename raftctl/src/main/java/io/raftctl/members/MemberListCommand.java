@@ -28,7 +28,7 @@ final class MemberListCommand extends Verb {
             Column.of("REACHABLE", node -> node.isReachable() ? "yes" : "no"),
             Column.of(
                     "MATCH",
-                    node -> node.progress() == null ? null : node.progress().matchIndex()),
+                    node -> node.progress() == null ? null : node.progress().match()),
             Column.of(
                     "LAG",
                     node -> node.progress() == null ? null : node.progress().lag()),
@@ -92,7 +92,7 @@ final class MemberListCommand extends Verb {
                 .put("voter", node.isVoter())
                 .put("learner", node.isLearner())
                 .put("reachable", node.isReachable())
-                .put("matchIndex", progress == null ? null : progress.matchIndex())
+                .put("matchIndex", progress == null ? null : progress.match())
                 .put("lagEntries", progress == null ? null : progress.lag())
                 .put("leaderPriority", priority(node));
     }

@@ -9,7 +9,6 @@ import io.raftd.protocol.wire.ArchiveUsage;
 import io.raftd.protocol.wire.CoordinationStatus;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.Status;
-
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -74,7 +73,10 @@ final class NodeMetrics {
             peers.merge(peer.getNode(), peer, (a, b) -> silence(a) <= silence(b) ? a : b);
         }
         peers.forEach((id, peer) -> {
-            out.gauge(Metric.RAFTD_PEER_LAG_ENTRIES, lag(peer), "peer", id);
+            // Until the leader has found where their logs match, the lag is unknown.
+            if (peer.getMatchIndex() > 0) {
+                out.gauge(Metric.RAFTD_PEER_LAG_ENTRIES, lag(peer), "peer", id);
+            }
             out.gauge(Metric.RAFTD_PEER_CONTACT_SECONDS, silence(peer), "peer", id);
         });
     }

@@ -167,8 +167,7 @@ class MetricsServerTest {
                 .containsExactlyInAnyOrder(
                         "raftd_peer_contact_seconds{peer=\"n2\"} 0.05",
                         "raftd_peer_contact_seconds{peer=\"n3\"} +Inf",
-                        "raftd_peer_lag_entries{peer=\"n2\"} 3",
-                        "raftd_peer_lag_entries{peer=\"n3\"} 10");
+                        "raftd_peer_lag_entries{peer=\"n2\"} 3");
     }
 
     @Test

@@ -218,7 +218,7 @@ record MemberCheck(ClusterView view, Audience audience) {
 
     private static Finding withProgress(Finding finding, NodeView node) {
         NodeView.Progress progress = node.progress();
-        return progress == null
+        return progress == null || progress.lag() == null
                 ? finding
                 : finding.with("lagEntries", progress.lagEntries())
                         .with("matchIndex", progress.matchIndex());

@@ -99,6 +99,7 @@ final class ReplicationCheck {
             return stuckTransfer(polls, before.transfer(), member, transfer);
         }
         if (!member.isLearner()
+                || now.lag() == null
                 || now.lagEntries() <= polls.now().maxLagEntries()
                 || polls.now().fitness(member) == Fitness.STALLED) {
             return null;

@@ -328,7 +328,7 @@ final class ClusterViewBuilder {
     private Advice unreachableReason(MemberInfo member) {
         ProbeResult s = probeResultAt(member);
         if (s == null) {
-            return Advice.of("was not asked");
+            return NodeView.NOT_ASKED;
         }
         return s.status() == null ? s.advice() : Advice.of(otherReplica(member, s.status()));
     }
@@ -346,16 +346,18 @@ final class ClusterViewBuilder {
         }
         if (member.getNode().equals(leader.getNode())
                 && member.getDisk().equals(leader.getDisk())) {
-            return new Progress(leader.getLastIndex(), 0, 0L, true);
+            return new Progress(leader.getLastIndex(), 0, 0L, true, false);
         }
         PeerStatus peer = peer(leader, member);
+        Status status = answer(member);
         return peer == null
                 ? null
                 : new Progress(
                         peer.getMatchIndex(),
                         Math.max(0, leader.getLastIndex() - peer.getMatchIndex()),
                         peer.hasLastContactMs() ? peer.getLastContactMs() : null,
-                        peer.getRecentlyActive());
+                        peer.getRecentlyActive(),
+                        status != null && status.getLastIndex() == 0);
     }
 
     private static @Nullable PeerStatus peer(Status leader, MemberInfo member) {

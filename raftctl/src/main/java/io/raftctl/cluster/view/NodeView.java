@@ -37,6 +37,9 @@ public record NodeView(
         @Nullable String witness,
         boolean inPlace,
         Advice advice) {
+    /** The advice for a node of which a poll has neither an answer nor a failure. */
+    public static final Advice NOT_ASKED = Advice.of("was not asked");
+
     private static final int SHOWN_DISK = 8;
 
     /** Returns a view of a node of which at most its own status is known. */
@@ -74,17 +77,28 @@ public record NodeView(
     /**
      * A member's replication progress as the leader reports it.
      *
+     * @param matchIndex the last entry that the member is known to have. It is 0 until the leader
+     *     has found where their logs match.
+     * @param lagEntries the most entries that the member can lack
      * @param lastContactMs the time since the member last answered the leader, or null if it has
      *     not answered in this term
      * @param reachable whether the member has answered the leader recently
+     * @param empty whether the member itself says that it has no entries
      */
     public record Progress(
-            long matchIndex, long lagEntries, @Nullable Long lastContactMs, boolean reachable) {
-        /**
-         * Returns the number of missing entries, or null until the member has answered the leader.
-         */
+            long matchIndex,
+            long lagEntries,
+            @Nullable Long lastContactMs,
+            boolean reachable,
+            boolean empty) {
+        /** Returns the match index, or null if it is unknown. */
+        public @Nullable Long match() {
+            return matchIndex == 0 ? null : (Long) matchIndex;
+        }
+
+        /** Returns the number of missing entries, or null if it is unknown. */
         public @Nullable Long lag() {
-            return lastContactMs == null ? null : (Long) lagEntries;
+            return lastContactMs == null || matchIndex == 0 && !empty ? null : (Long) lagEntries;
         }
     }
 

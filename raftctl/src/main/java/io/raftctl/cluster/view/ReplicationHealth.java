@@ -63,18 +63,25 @@ record ReplicationHealth(ClusterView view, long maxLag) {
     @Nullable
     String lag(NodeView node) {
         PeerStatus.Pace pace = view.pace(node);
-        Long entries = node.progress() == null ? null : node.progress().lag();
-        if (entries == null) {
+        NodeView.Progress progress = node.progress();
+        if (progress == null || progress.lastContactMs() == null) {
             return null;
         }
-        String behind = " is " + Phrases.count(entries, "entry", "entries");
+        Long lag = progress.lag();
+        String entries = lag == null ? null : Phrases.count(lag, "entry", "entries");
         if (maxLag == ClusterView.LAG_BY_TIME && pace.hasLagMs()) {
             return pace.getLagMs() > pace.getLimitMs()
-                    ? behind + " and " + Phrases.duration(pace.getLagMs()) + " behind the leader"
+                    ? " is " + (entries == null ? "" : entries + " and ")
+                            + Phrases.duration(pace.getLagMs()) + " behind the leader"
                     : null;
         }
         long limit = maxLag == ClusterView.LAG_BY_TIME ? ClusterView.DEFAULT_MAX_LAG : maxLag;
-        return entries > limit ? behind + " behind the leader; the limit is " + limit : null;
+        if (progress.lagEntries() <= limit) {
+            return null;
+        }
+        return entries == null
+                ? " has confirmed no entry to the leader"
+                : " is " + entries + " behind the leader; the limit is " + limit;
     }
 
     Voters<NodeView> voters() {

@@ -117,7 +117,7 @@ public record NodeState(
         List<NodeState> nodes = new ArrayList<>();
         for (NodeState node : before) {
             Advice error = errors.getOrDefault(node.view.address(), Advice.NONE);
-            nodes.add(node.silent(error.equals(Advice.NONE) ? Advice.of("was not asked") : error));
+            nodes.add(node.silent(error.equals(Advice.NONE) ? NodeView.NOT_ASKED : error));
         }
         return nodes;
     }

@@ -1,8 +1,8 @@
 package io.raftctl.dashboard.model;
 
+import io.raftctl.cluster.view.NodeView;
 import io.raftd.names.NodeRole;
 import io.raftd.protocol.wire.Status;
-
 import org.jspecify.annotations.Nullable;
 
 /** What a node is doing at some time. The later roles are the more notable ones. */
@@ -26,13 +26,15 @@ public enum Role {
 
     /**
      * Returns a node's role at a poll. If no node answered, this machine may be the one cut off.
+     * The polls that were under way when a member was added have not asked it.
      */
     static Role of(NodeState node, boolean anyAnswer) {
         Status status = node.status();
         if (status != null) {
             return named(status.getRole());
         }
-        return anyAnswer && node.view().witness() == null ? DOWN : UNKNOWN;
+        boolean asked = !node.view().advice().equals(NodeView.NOT_ASKED);
+        return anyAnswer && asked && node.view().witness() == null ? DOWN : UNKNOWN;
     }
 
     /** The moment, in ms since the epoch, from which a node has a role. */

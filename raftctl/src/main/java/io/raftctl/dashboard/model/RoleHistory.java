@@ -99,8 +99,23 @@ public final class RoleHistory {
                 .forEach(seen -> add(seen.timeMs(), seen.role()));
         Long downMs = Role.of(node, !state.isSilent()) == Role.DOWN ? downSinceMs() : null;
         if (downMs != null) {
-            add(downMs, Role.DOWN);
+            add(Math.max(downMs, addedMs()), Role.DOWN);
         }
+    }
+
+    /** Returns when the node became a member, or 0 if the journals do not reach back that far. */
+    private long addedMs() {
+        long addedMs = 0;
+        boolean listed = true;
+        for (NodeEvent e : state.events().stream()
+                .filter(each -> each.is(EventType.CONFIG_CHANGED) && !each.isJoint())
+                .sorted(Comparator.comparing(
+                        NodeEvent::index, Comparator.nullsFirst(Long::compare)))
+                .toList()) {
+            addedMs = listed ? addedMs : state.localMs(e.node(), e.timeMs());
+            listed = e.voters().contains(name) || e.learners().contains(name);
+        }
+        return addedMs;
     }
 
     private void readLeaderships() {

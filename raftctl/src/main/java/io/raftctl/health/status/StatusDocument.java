@@ -325,7 +325,7 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
                 .put("firstIndex", number(status, Status::getFirstIndex))
                 .put("lastIndex", number(status, Status::getLastIndex))
                 .put("lastTerm", number(status, Status::getLastTerm))
-                .put("matchIndex", progress == null ? null : progress.matchIndex())
+                .put("matchIndex", progress == null ? null : progress.match())
                 .put("lagEntries", progress == null ? null : progress.lag())
                 .put("lastContactMs", progress == null ? null : progress.lastContactMs());
     }

@@ -64,9 +64,9 @@ class ClusterViewTest {
         leader.addPeers(peer("n2", 48).setLastContactMs(7).setRecentlyActive(true));
         leader.addPeers(peer("n3", 20));
         ClusterView view = viewOf(answer(leader), follower("n2", 3, "n1"), follower("n3", 3, "n1"));
-        assertThat(progress(view, "n1")).isEqualTo(new Progress(50, 0, 0L, true));
-        assertThat(progress(view, "n2")).isEqualTo(new Progress(48, 2, 7L, true));
-        assertThat(progress(view, "n3")).isEqualTo(new Progress(20, 30, null, false));
+        assertThat(progress(view, "n1")).isEqualTo(new Progress(50, 0, 0L, true, false));
+        assertThat(progress(view, "n2")).isEqualTo(new Progress(48, 2, 7L, true, false));
+        assertThat(progress(view, "n3")).isEqualTo(new Progress(20, 30, null, false, false));
         assertThat(codes(view)).containsExactly(FindingCode.CUT_OFF);
         assertThat(Assessment.of(view).health()).isEqualTo(Health.DEGRADED);
     }
@@ -180,6 +180,23 @@ class ClusterViewTest {
         assertThat(lag(view, "n2")).isNull();
         assertThat(lag(view, "n3")).isEqualTo(20);
         assertThat(Assessment.of(view).reasons()).isEmpty();
+    }
+
+    @Test
+    void matchIndexOfZeroIsUnknownEvenAfterAnAnswer() {
+        Status.Builder leader =
+                status("n1", 3).setRole("leader").setLeader("n1").setLastIndex(200);
+        PeerStatus.Builder probed = peer("n2", 0).setRecentlyActive(true).setLastContactMs(1);
+
+        leader.addPeers(probed)
+                .addPeers(peer("n3", 200).setRecentlyActive(true).setLastContactMs(1));
+        Status.Builder n2 = status("n2", 3).setLeader("n1").setLastIndex(190);
+        ClusterView view = viewOf(answer(leader), answer(n2), follower("n3", 3, "n1"));
+        assertThat(lag(view, "n2")).isNull();
+        assertThat(Assessment.of(view).reasonTexts())
+                .containsExactly("n2 has confirmed no entry to the leader");
+        view = viewOf(answer(leader), answer(n2.setLastIndex(0)), follower("n3", 3, "n1"));
+        assertThat(lag(view, "n2")).isEqualTo(200);
     }
 
     @Test

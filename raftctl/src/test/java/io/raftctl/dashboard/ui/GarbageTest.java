@@ -227,7 +227,7 @@ class GarbageTest {
                 NodeView.Membership.VOTER,
                 status,
                 name,
-                new NodeView.Progress(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, false),
+                new NodeView.Progress(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, false, false),
                 new NodeView.Transfer(name, Long.MAX_VALUE, 0, Long.MAX_VALUE),
                 new ClockOffset(Long.MIN_VALUE, 1),
                 Contact.DIRECT,

@@ -53,6 +53,35 @@ class LanesAndChartsTest {
     }
 
     @Test
+    void newMemberIsNotDownBeforeItWasAsked() {
+        screen.on(cluster.elect().unasked("n3").poll()).on(cluster.pass(1000).poll());
+        assertThat(lane("n3")).doesNotContain("✖", "·");
+        screen.on(cluster.askAll().pass(1000).poll()).on(cluster.pass(5000).poll());
+        assertThat(lane("n3")).matches("│ n3 +─[─ ]+│");
+    }
+
+    @Test
+    void memberThatNeverAnsweredIsNotDownBeforeItWasAdded() {
+        cluster.event("n1", "config_changed", 3, "index", 1, "voters", List.of("n1", "n2"))
+                .event("n1", "leader_elected", 3, "leader", "n1")
+                .pass(50_000)
+                .event(
+                        "n1",
+                        "config_changed",
+                        3,
+                        "index",
+                        9,
+                        "voters",
+                        List.of("n1", "n2"),
+                        "learners",
+                        List.of("n3"))
+                .silence("n3", "connection refused")
+                .change("n1", s -> s.getPeersBuilder(1).clearLastContactMs());
+        screen.on(cluster.pass(5000).poll());
+        assertThat(lane("n3")).matches("│ n3 +✖·{5,12} │");
+    }
+
+    @Test
     void nothingIsKnownWhileNoNodeAnswers() {
         screen.on(cluster.poll()).on(cluster.pass(5000).poll());
         screen.on(cluster.silenceAll().pass(1000).poll()).on(cluster.pass(5000).poll());

@@ -17,10 +17,12 @@ import io.raftd.protocol.wire.Status;
 import io.raftd.text.Advice;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -41,6 +43,7 @@ final class PollFixture {
     private final int size;
     private final Map<String, Status.Builder> statuses = new TreeMap<>();
     private final Map<String, String> silent = new LinkedHashMap<>();
+    private final Set<String> unasked = new HashSet<>();
     private final List<NodeEvent> events = new ArrayList<>();
     private final Map<String, RecentEntries> logs = new LinkedHashMap<>();
     private final Map<String, Long> seqs = new LinkedHashMap<>();
@@ -138,6 +141,17 @@ final class PollFixture {
                 status.addProblems(node + ": " + error);
             }
         }
+        return this;
+    }
+
+    /** Leaves the node out of the polls, as if its first answer were still on its way. */
+    PollFixture unasked(String node) {
+        unasked.add(node);
+        return this;
+    }
+
+    PollFixture askAll() {
+        unasked.clear();
         return this;
     }
 
@@ -318,6 +332,9 @@ final class PollFixture {
     private List<ProbeResult> probeResults() {
         List<ProbeResult> probeResults = new ArrayList<>();
         statuses.forEach((node, status) -> {
+            if (unasked.contains(node)) {
+                return;
+            }
             String error = silent.get(node);
             probeResults.add(
                     error == null
