@@ -90,6 +90,7 @@ final class KvWatchCommand extends Verb {
                 watch(prefix, file, handler);
             } catch (WatchRunner.Stopped e) {
                 exitWith(e.exit);
+                return;
             } catch (InterruptedException | Failure | RaftdException e) {
                 if (!(e instanceof InterruptedException) && !Thread.interrupted()) {
                     throw Failure.of(e);

@@ -20,7 +20,7 @@ class FindingCodeTest {
     void everyFindingIsNamedByAUnitTest() throws IOException {
         Path root = Sources.ROOT.resolve("raftctl/src/test/java/io/raftctl");
         StringBuilder tests = new StringBuilder();
-        for (String folder : List.of("diagnosis", "doctor")) {
+        for (String folder : List.of("cluster/diagnosis", "health/doctor")) {
             try (Stream<Path> files = Files.list(root.resolve(folder))) {
                 for (Path file : files.toList()) {
                     tests.append(Files.readString(file));
