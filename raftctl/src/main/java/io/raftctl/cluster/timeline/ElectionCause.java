@@ -74,7 +74,8 @@ final class ElectionCause {
             return recorded(EventType.STOPPING) == null ? Cause.TRANSFER : Cause.LEADER_STOPPED;
         } else if ("quorum_lost".equals(reason) && preceded(EventType.STEPPED_DOWN)) {
             return Cause.QUORUM_LOST;
-        } else if (preceded(EventType.STOPPING)) {
+        } else if (preceded(EventType.STOPPING)
+                || between != null && between.loss.wasStoppingAlready()) {
             return Cause.LEADER_STOPPED;
         } else if (preceded(EventType.STARTED)) {
             return afterStart();

@@ -414,6 +414,9 @@ final class LeaderLoss {
      */
     @Nullable
     Kind fate() {
+        if (wasStoppingAlready()) {
+            return Kind.STOPPED;
+        }
         if (end == null && isRemoved() && goneMs != null) {
             return Kind.REMOVED;
         }
@@ -431,6 +434,16 @@ final class LeaderLoss {
             return Kind.STOPPED;
         }
         return pausedAt() == null ? null : Kind.PAUSED;
+    }
+
+    /**
+     * Returns whether the leader had begun to shut down before its term, and left without stepping
+     * down. That happens if it is stopped together with the leader that hands over to it.
+     */
+    boolean wasStoppingAlready() {
+        return (end == null || end.is(EventType.STARTED))
+                && journals.faults(former.leader(), timeMs(), timeMs() + WAKING_MS).stream()
+                        .anyMatch(fault -> fault.kind() == Kind.STOPPED && fault.toMs() > timeMs());
     }
 
     /**

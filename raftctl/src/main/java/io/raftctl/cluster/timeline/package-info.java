@@ -8,7 +8,8 @@
  * because the leader was in a <i>stall</i>: it stayed leader but could not commit. A <i>factor</i>
  * is something that began, prolonged or ended an outage, such as "n2 was down".
  *
- * <p>{@code EventOrder} merges the journals into one timeline.
+ * <p>{@code JournalCopies} completes the journals with the copies that other members keep, and
+ * {@code EventOrder} merges them into one timeline.
  * {@link io.raftctl.cluster.timeline.ElectionHistory} then explains the time from each
  * {@code WonElection} to the next in three stages, none of which revises an earlier one:
  *

@@ -11,6 +11,7 @@ import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.NodeMessage;
 import io.raftctl.cluster.timeline.CollectedEvents;
 import io.raftctl.cluster.timeline.EventOrder;
+import io.raftctl.cluster.timeline.JournalCopies;
 import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.cluster.view.NodeView;
 import io.raftctl.cluster.view.ProbeResult;
@@ -195,7 +196,7 @@ final class BundleCollector implements Closeable {
         CollectedEvents journals = RemoteJournals.collect(probe.client(), patience);
         files.put(
                 "events.jsonl",
-                EventOrder.ordered(journals.events()).stream()
+                EventOrder.ordered(JournalCopies.merged(journals.events())).stream()
                         .map(BundleJson::of)
                         .collect(Collectors.joining()));
         if (!journals.unread().isEmpty()) {

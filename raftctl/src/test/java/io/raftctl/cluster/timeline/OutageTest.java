@@ -132,6 +132,19 @@ class OutageTest {
     }
 
     @Test
+    void leaderThatWasElectedDuringItsStopHasNotCrashed() {
+        journals.event("n2", "stopping", 1);
+        elect("n2", "n3");
+        journals.event("n3", "election_timeout", 2, "leader", "n2", "silentMs", 0, "gone", true);
+        assertThat(stories(journals.all()))
+                .singleElement()
+                .asString()
+                .contains("| n2 was stopped |");
+        journals.campaigns("n3", 3, false).vote("n1", "n3", 3, null).wins("n3", 3, 3, "n1", "n3");
+        assertThat(ElectionHistory.of(journals.all()).getLast().why()).isEqualTo("n2 was stopped");
+    }
+
+    @Test
     void stoppedLeaderHasNotFailed() {
         journals.event("n2", "stopping", 1).pause(5000).event("n1", "stopping", 1);
         journals.pause(9000).silence("n3", 1, "n1", 9000);
