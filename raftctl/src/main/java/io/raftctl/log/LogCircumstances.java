@@ -3,6 +3,7 @@ package io.raftctl.log;
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.timeline.ElectionHistory;
 import io.raftctl.cluster.timeline.EventOrder;
+import io.raftctl.cluster.timeline.JournalCopies;
 import io.raftctl.cluster.timeline.LeaderChange;
 import io.raftctl.cluster.timeline.LeaderChange.Cause;
 import io.raftctl.cluster.timeline.NodeEvent;
@@ -104,7 +105,7 @@ public final class LogCircumstances implements Circumstances {
 
     private void read(List<NodeEvent> events) {
         Map<Long, String> transfers = new HashMap<>();
-        for (NodeEvent event : EventOrder.ordered(events)) {
+        for (NodeEvent event : EventOrder.ordered(JournalCopies.merged(events))) {
             if (event.is(EventType.TRANSFER_FAILED)) {
                 transfers.remove(event.term());
             } else if (event.is(EventType.REQUESTED) && event.who() != null) {

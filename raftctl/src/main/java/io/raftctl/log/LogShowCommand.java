@@ -61,7 +61,7 @@ sealed class LogShowCommand extends Verb permits LogTailCommand {
             """);
     private final Option<String> untilText = syntax.text("--until TIME", "end at this time");
     private final Value<List<EntryKind>> types = syntax.option(
-                    "--type TYPE,...", EntryKind.class, """
+                    "--type KIND,...", EntryKind.class, """
             show only writes, members or elections (default: all, or writes with --prefix)
             """)
             .commaSeparated()

@@ -83,7 +83,7 @@ class AdviceCommandsTest {
     /** A verb passes its help to its superclass, and that of its options to a {@code Syntax}. */
     private static boolean isHelp(@Nullable Tree tree) {
         return tree instanceof MethodInvocationTree call
-                        && (call.getMethodSelect().toString().matches("super|syntax\\.\\w+")
+                        && (call.getMethodSelect().toString().matches("super|this|syntax\\.\\w+")
                                 || call.getArguments().toString().startsWith("syntax,"))
                 || tree instanceof NewClassTree created
                         && created.getArguments().toString().startsWith("syntax,");
