@@ -40,7 +40,7 @@ _raftctl_takes() {
     'log show:--last') values='' ;;
     'log show:--since') values='' ;;
     'log show:--until') values='' ;;
-    'log show:--type') values='election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_installed restored storage_fault storage_recovered slow_write fault_injected access access_dropped quorum_changed paused clock_jumped autopilot requested events_copied' ;;
+    'log show:--type') values='writes members elections' ;;
     'log show:--prefix') values='' ;;
     'log show:--by') values='' ;;
     'log tail:--node') values='@members' ;;
@@ -50,7 +50,7 @@ _raftctl_takes() {
     'log tail:--last') values='' ;;
     'log tail:--since') values='' ;;
     'log tail:--until') values='' ;;
-    'log tail:--type') values='election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_installed restored storage_fault storage_recovered slow_write fault_injected access access_dropped quorum_changed paused clock_jumped autopilot requested events_copied' ;;
+    'log tail:--type') values='writes members elections' ;;
     'log tail:--prefix') values='' ;;
     'log tail:--by') values='' ;;
     'log stats:--node') values='@members' ;;

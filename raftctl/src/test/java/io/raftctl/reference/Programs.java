@@ -129,8 +129,9 @@ final class Programs {
     }
 
     private static ValueCompletion common(String path, ArgSpec arg) {
-        if (arg.type().isEnum()) {
-            return ValueCompletion.of(arg.type());
+        Class<?> type = arg.auxiliaryTypes()[0];
+        if (type.isEnum()) {
+            return ValueCompletion.of(type);
         }
         String label = arg.paramLabel();
         if (label.equals("DIR")) {
