@@ -114,6 +114,11 @@ public record NodeView(
         return inPlace || status == null ? address : status.getAddress();
     }
 
+    /** Returns false if the poll has neither an answer nor a failure of this node. */
+    public boolean wasAsked() {
+        return !advice.equals(NOT_ASKED);
+    }
+
     public boolean isReachable() {
         return status != null;
     }

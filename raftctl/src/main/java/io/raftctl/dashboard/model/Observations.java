@@ -63,7 +63,8 @@ public record Observations(
         List<Role.Change> changes = new ArrayList<>();
         for (NodeState node : after) {
             Role role = Role.of(node, poll.cluster().isAnswered());
-            if (role != known.get(node.key())) {
+            boolean isNew = node.seenMs() == null && !node.view().wasAsked();
+            if (!isNew && role != known.get(node.key())) {
                 if (role == Role.DOWN && node.heardMs() != null) {
                     changes.add(new Role.Change(
                             node.name(), Math.min(poll.timeMs(), node.heardMs() + 1), role));

@@ -1,6 +1,5 @@
 package io.raftctl.dashboard.model;
 
-import io.raftctl.cluster.view.NodeView;
 import io.raftd.names.NodeRole;
 import io.raftd.protocol.wire.Status;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +32,10 @@ public enum Role {
         if (status != null) {
             return named(status.getRole());
         }
-        boolean asked = !node.view().advice().equals(NodeView.NOT_ASKED);
-        return anyAnswer && asked && node.view().witness() == null ? DOWN : UNKNOWN;
+
+        return anyAnswer && node.view().wasAsked() && node.view().witness() == null
+                ? DOWN
+                : UNKNOWN;
     }
 
     /** The moment, in ms since the epoch, from which a node has a role. */

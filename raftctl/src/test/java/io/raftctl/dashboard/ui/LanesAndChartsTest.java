@@ -57,7 +57,7 @@ class LanesAndChartsTest {
         screen.on(cluster.elect().unasked("n3").poll()).on(cluster.pass(1000).poll());
         assertThat(lane("n3")).doesNotContain("✖", "·");
         screen.on(cluster.askAll().pass(1000).poll()).on(cluster.pass(5000).poll());
-        assertThat(lane("n3")).matches("│ n3 +─[─ ]+│");
+        assertThat(lane("n3")).matches("│ n3 +─+ │");
     }
 
     @Test
