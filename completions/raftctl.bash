@@ -452,7 +452,7 @@ _raftctl_place() {
         arguments=('@members')
         ;;
     'snapshot save')
-        options+=' --keep --config --node --stale --data-dir --before --at --overwrite --dry-run --stall-timeout'
+        options+=' --keep --compress --config --node --stale --data-dir --before --at --overwrite --dry-run --stall-timeout'
         arguments=('@files')
         ;;
     'snapshot inspect')

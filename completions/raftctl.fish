@@ -1086,6 +1086,7 @@ function __raftctl_options
             printf '%s\t%s\n' --data-dir 'data directory of a stopped node'
         case 'snapshot save'
             printf '%s\t%s\n' --keep 'keep only the newest N good backups in the directory'
+            printf '%s\t%s\n' --compress 'write gzip, as for a FILE that ends in .gz'
             printf '%s\t%s\n' --config 'read addresses, certificate and backup settings from a node\'s configuration'
             printf '%s\t%s\n' --node 'read only from this node'
             printf '%s\t%s\n' --stale 'do not ask a quorum; the file lacks the writes that only other nodes have'

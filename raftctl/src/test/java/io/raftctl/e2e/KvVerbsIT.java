@@ -65,8 +65,9 @@ class KvVerbsIT {
         fences();
         // The cluster's own entries shift the indexes.
         transcript
-                .replacing("(?m)^(\\d+ {9})\\d+ +(?=put|delete)", "$1N      ")
-                .replacing("(\"version\":\\d,\"index\":)\\d+", "$1N");
+                .replacing("(?m)^(\\d+ {9})\\d+ +[\\d:]{8}Z", "$1N      HH:MM:SSZ")
+                .replacing(
+                        "(\"version\":\\d,\"index\":)\\d+,\"time\":\"[^\"]+\"", "$1N,\"time\":T");
         transcript.verify("kv-coordination");
         assertThat(cli().run("status").out()).contains("; history from revision 5 (");
         assertThat(daemons.status()

@@ -22,6 +22,10 @@ final class Pod {
                 "containerStatuses": [{"name": "%4$s", "image": "", "imageID": "",
                     "started": %5$b, "ready": %6$b, "restartCount": %7$d}]}}'""";
 
+    private static final String END = """
+            kubectl patch pod %s --subresource=status --type=merge -p '{"status": {
+              "phase": "%s"}}'""";
+
     /** The machine on which pods run. */
     record Host(Bash shell, ContainerNetwork network, ContainerImage image, Path directory) {}
 
@@ -45,8 +49,13 @@ final class Pod {
     void sync(ApiObject cluster, boolean isDeleted) throws IOException, InterruptedException {
         if (run != null && !run.process.isAlive()) {
             System.out.printf("%s exited with code %d%n", this, run.process.exitValue());
-            run = null;
             nextStart = Instant.now().plusSeconds(RESTART_DELAY_SECONDS);
+            if (pod.is("spec/restartPolicy", "Never")) {
+                host.shell.run(END.formatted(
+                        pod.name(), run.process.exitValue() == 0 ? "Succeeded" : "Failed"));
+                nextStart = Instant.MAX;
+            }
+            run = null;
         }
         if (run != null) {
             run.supervise(isDeleted);
@@ -58,7 +67,9 @@ final class Pod {
             run = new Run(host.network.launch(number, host.image.root(), arguments(cluster)));
             starts++;
         }
-        report(run != null && run.startup.passes, run != null && run.readiness.passes);
+        if (!nextStart.equals(Instant.MAX)) {
+            report(run != null && run.startup.passes, run != null && run.readiness.passes);
+        }
     }
 
     private List<String> arguments(ApiObject cluster) throws IOException, InterruptedException {
@@ -81,7 +92,12 @@ final class Pod {
                 "--reuid=" + user.text("runAsUser"),
                 "--regid=" + user.text("runAsGroup"),
                 "--groups=" + user.text("fsGroup")));
-        words.addAll(host.image.entrypoint());
+        words.addAll(
+                container.has("command")
+                        ? container.list("command").stream()
+                                .map(ApiObject::text)
+                                .toList()
+                        : host.image.entrypoint());
         container.list("args").forEach(word -> words.add(expand(word.text(), variables)));
         return words;
     }
@@ -164,7 +180,7 @@ final class Pod {
         }
 
         void runIfDue() throws IOException, InterruptedException {
-            if (Instant.now().isBefore(due)) {
+            if (!spec.has("httpGet") || Instant.now().isBefore(due)) {
                 return;
             }
             due = Instant.now().plusSeconds(spec.number("periodSeconds"));
@@ -181,7 +197,7 @@ final class Pod {
         }
 
         boolean hasFailed() {
-            return failures >= spec.number("failureThreshold");
+            return spec.has("httpGet") && failures >= spec.number("failureThreshold");
         }
     }
 }

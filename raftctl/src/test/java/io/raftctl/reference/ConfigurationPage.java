@@ -86,6 +86,9 @@ final class ConfigurationPage {
                         Roff.bold("keep") + " = " + form("NUMBER"),
                         "How many good backups to keep. Default: 7.")
                 .item(
+                        Roff.bold("compress") + " = " + form(null),
+                        "Whether to compress the backups with gzip. Default: false.")
+                .item(
                         Roff.bold("interval") + " = " + form("DURATION"),
                         "How often you make backups. The cluster is degraded if the last good"
                                 + " backup is older than twice this time. Default: 1d if `dir` is"

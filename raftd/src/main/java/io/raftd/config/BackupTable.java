@@ -3,7 +3,6 @@ package io.raftd.config;
 import io.raftd.files.TomlValue;
 import io.raftd.text.InvalidInputException;
 import io.raftd.units.Quantities;
-
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -20,22 +19,29 @@ import java.util.TreeMap;
 record BackupTable(Map<String, Object> values, Duration interval) {
     static final BackupTable NONE = new BackupTable(Map.of(), Duration.ZERO);
 
-    static BackupTable of(TomlValue table) {
+    /** {@code file} names the configuration file, so that an error can name the line of its key. */
+    static BackupTable of(TomlValue table, String file) {
         if (table.content() != null) {
             throw new InvalidInputException(
-                    "backup must be a table", "write [backup], and below it dir = \"DIR\"");
+                            "backup must be a table", "write [backup], and below it dir = \"DIR\"")
+                    .at(file + ":" + table.line());
         }
         Map<String, Object> values = new TreeMap<>();
-        table.children()
-                .forEach((key, value) ->
-                        values.put(key, Objects.requireNonNullElse(value.content(), Map.of())));
-        values.forEach(BackupTable::check);
+        table.children().forEach((key, value) -> {
+            Object content = Objects.requireNonNullElse(value.content(), Map.of());
+            try {
+                check(key, content);
+            } catch (InvalidInputException e) {
+                throw e.at(file + ":" + value.line() + ": [backup] " + key);
+            }
+            values.put(key, content);
+        });
         Object interval = values.getOrDefault("interval", values.containsKey("dir") ? "1d" : "0s");
         return new BackupTable(values, Quantities.duration(interval.toString()));
     }
 
     private static void check(String key, Object value) {
-        String problem = "[backup] " + key + " is '" + value + "', but must be ";
+        String problem = "'" + value + "' is not ";
         switch (key) {
             case "dir" -> {
                 if (!(value instanceof String path && !path.isEmpty())) {
@@ -49,6 +55,11 @@ record BackupTable(Map<String, Object> values, Duration interval) {
                     throw new InvalidInputException(problem + "an integer from 1", "keep = 7");
                 }
             }
+            case "compress" -> {
+                if (!(value instanceof Boolean)) {
+                    throw new InvalidInputException(problem + "true or false", "compress = true");
+                }
+            }
             case "interval" -> {
                 if (!(value instanceof String time) || Quantities.duration(time).isZero()) {
                     throw new InvalidInputException(
@@ -57,8 +68,9 @@ record BackupTable(Map<String, Object> values, Duration interval) {
             }
             default ->
                 throw new InvalidInputException(
-                        "[backup] has no setting '" + key + "'",
-                        "use dir, keep or interval, and put all other settings above [backup]");
+                        "there is no such setting",
+                        "use dir, keep, compress or interval, and put all other settings above"
+                                + " [backup]");
         }
     }
 }

@@ -101,12 +101,16 @@ public final class ConfigFile {
         for (Map.Entry<String, TomlValue> entry : parse().table().entrySet()) {
             String key = entry.getKey();
             TomlValue value = entry.getValue();
+            if (key.equals("backup")) {
+                backup = BackupTable.of(value, name);
+                continue;
+            }
             String line = line(value.line());
             String where = name + ":" + value.line();
             try {
                 switch (key) {
                     case "roles" -> roles = roles(value);
-                    case "backup" -> backup = BackupTable.of(value);
+
                     case "deny" -> denied = denied(value.content());
                     default -> {
                         Setting setting = setting(key, value, line);

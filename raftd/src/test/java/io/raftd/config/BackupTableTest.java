@@ -39,12 +39,14 @@ class BackupTableTest {
                 "keep = 0",
                 "keep = '7'",
                 "interval = 5",
+                "interval = ''",
+                "compress = 'yes'",
                 "interval = '0s'",
                 "id = 'n1'"
             })
     void rejectsMistakes(String line) {
         assertThatThrownBy(() -> read(line))
                 .hasMessageContainingAll(
-                        "raftd.toml:1: [backup]", line.substring(0, line.indexOf(' ')), "next: ");
+                        "raftd.toml:2: [backup] " + line.substring(0, line.indexOf(' ')), "next: ");
     }
 }

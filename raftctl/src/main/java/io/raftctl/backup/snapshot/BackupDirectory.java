@@ -1,6 +1,7 @@
 package io.raftctl.backup.snapshot;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.storage.files.Gzip;
 import io.raftctl.storage.past.SavedBackup;
 import io.raftd.files.ByteMeters;
 import io.raftd.files.FileProblem;
@@ -42,8 +43,11 @@ final class BackupDirectory {
 
     private final Path directory;
     private final String suffix;
+    private final boolean compress;
 
-    BackupDirectory(Path directory, UUID cluster) {
+    /** {@code compress} decides only the name of the next backup. Both kinds count alike. */
+    BackupDirectory(Path directory, UUID cluster, boolean compress) {
+        this.compress = compress;
         this.directory = directory;
         this.suffix = "-" + cluster.toString().substring(0, 8) + ".snap";
     }
@@ -76,7 +80,8 @@ final class BackupDirectory {
     }
 
     Path fileAt(Instant now) {
-        return directory.resolve("raftd-" + TIME.format(now) + suffix);
+        return directory.resolve(
+                "raftd-" + TIME.format(now) + suffix + (compress ? Gzip.ENDING : ""));
     }
 
     /**
@@ -140,7 +145,8 @@ final class BackupDirectory {
     }
 
     private List<Path> newestFirst(String ending) throws IOException {
-        Pattern name = Pattern.compile(SavedBackup.DATED_NAME + Pattern.quote(suffix) + ending);
+        Pattern name = Pattern.compile(SavedBackup.DATED_NAME + Pattern.quote(suffix) + "("
+                + Pattern.quote(Gzip.ENDING) + ")?" + ending);
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(
                             file -> name.matcher(file.getFileName().toString()).matches())

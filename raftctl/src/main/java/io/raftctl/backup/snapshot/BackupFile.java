@@ -20,7 +20,7 @@ import java.nio.file.Path;
 final class BackupFile {
     private BackupFile() {}
 
-    static void publish(Globals globals, AtomicFile file, Path target, Contents saved) {
+    static Contents publish(Globals globals, AtomicFile file, Path target, Contents saved) {
         try {
             if (Files.exists(target)) {
                 keepIfForeign(globals, target, saved.clusterId());
@@ -29,6 +29,7 @@ final class BackupFile {
             throw new NodeAttempts.FinalException(OutputFiles.failed(target, e));
         }
         file.publish();
+        return saved.storedIn(target.toFile().length());
     }
 
     private static boolean isFromEtcd(Path file) throws IOException {

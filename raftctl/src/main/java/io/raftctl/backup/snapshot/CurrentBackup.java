@@ -4,9 +4,9 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Job;
 import io.raftctl.cli.OutputFiles;
-import io.raftctl.cli.output.Output;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.storage.DamageException;
+import io.raftctl.storage.files.Gzip;
 import io.raftctl.storage.files.SnapshotFile;
 import io.raftctl.storage.files.SnapshotFile.Contents;
 import io.raftctl.storage.remote.NodeAttempts;
@@ -33,6 +33,7 @@ final class CurrentBackup {
     private final Globals globals;
     private final ClusterProbe probe;
     private final Job job;
+    private final boolean compress;
 
     /** Whether standard output has a part of a snapshot, which no other one can continue. */
     private boolean streaming;
@@ -45,7 +46,8 @@ final class CurrentBackup {
         Contents read(InputStream in) throws IOException;
     }
 
-    CurrentBackup(Globals globals, ClusterProbe probe, Job job) {
+    CurrentBackup(Globals globals, ClusterProbe probe, Job job, boolean compress) {
+        this.compress = compress;
         this.globals = globals;
         this.probe = probe;
         this.job = job;
@@ -105,16 +107,17 @@ final class CurrentBackup {
         AtomicFile.Errors errors =
                 e -> new NodeAttempts.FinalException(OutputFiles.failed(target, e));
         try (AtomicFile file = AtomicFile.create(target, errors);
-                WriteBehind out = new WriteBehind(file.stream())) {
+                BackupStream packed = new BackupStream(file.stream(), compress);
+                WriteBehind out = new WriteBehind(packed)) {
             Contents contents = download(snapshots, taken, out::write);
             out.flush();
+            packed.finish();
             // The download was parsed already, so equal bytes are enough.
             readBack(globals, file, target, contents.fileBytes(), in -> {
                 requireSame(Sha256.hexOf(in), contents.checksum());
                 return contents;
             });
-            BackupFile.publish(globals, file, target, contents);
-            return contents;
+            return BackupFile.publish(globals, file, target, contents);
         } catch (IOException e) {
             throw errors.apply(e);
         }
@@ -138,8 +141,11 @@ final class CurrentBackup {
 
     private static Contents readBack(
             Globals globals, AtomicFile file, Path target, long bytes, Check check) {
-        try (InputStream in =
-                globals.progress().reading(target.toString(), bytes, file.readBack())) {
+        try (InputStream in = globals.progress()
+                .reading(
+                        target.toString(),
+                        bytes,
+                        Gzip.unpacked(target.toString(), file.readBack()))) {
             return check.read(in);
         } catch (DamageException e) {
             throw new NodeAttempts.FinalException(new Failure(
@@ -153,14 +159,14 @@ final class CurrentBackup {
     }
 
     private Contents stream(RemoteSnapshots snapshots, SnapshotInfo taken) {
-        Output out = globals.output().indivisible();
+        BackupStream out = BackupStream.to(globals.output().indivisible(), compress);
         SnapshotDownload.Sink write = bytes -> {
             streaming = true;
             out.write(bytes);
         };
-        try {
+        try (out) {
             Contents contents = download(snapshots, taken, write);
-            out.flush();
+            out.finish();
             return contents;
         } catch (Failure e) {
             if (!streaming) {

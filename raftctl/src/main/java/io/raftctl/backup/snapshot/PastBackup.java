@@ -30,7 +30,6 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param target the file to write, or null for standard output
  */
 record PastBackup(
-        Globals globals, Moment moment, Path name, @Nullable Path target) {
+        Globals globals, Moment moment, Path name, @Nullable Path target, boolean compress) {
     void fromStopped(Path directory) {
         try (DirectoryLog source =
                 DirectoryLog.open(directory, globals.progress(), Scope.UNCOMMITTED)) {
@@ -146,20 +145,19 @@ record PastBackup(
 
     private void write(Replay replay) {
         if (target == null) {
-            Replay.Written written = writeTo(replay, globals.output()::write);
-            globals.output().flush();
+            Replay.Written written = writeTo(replay, BackupStream.to(globals.output(), compress));
             globals.say("Saved to stdout: " + Phrases.size(written.bytes()) + asOf(written));
             return;
         }
         try (AtomicFile out = OutputFiles.create(target)) {
-            Replay.Written written = writeTo(replay, out::write);
-            Contents contents =
+            Replay.Written written = writeTo(replay, new BackupStream(out.stream(), compress));
+            Contents verified =
                     CurrentBackup.verify(globals, out, target, written.bytes(), written.checksum());
-            BackupFile.publish(globals, out, target, contents);
+            Contents contents = BackupFile.publish(globals, out, target, verified);
             globals.invocation().changed();
             globals.output()
                     .print(
-                            "Saved " + name + ": " + Phrases.size(written.bytes()) + ", "
+                            "Saved " + name + ": " + Phrases.size(contents.fileBytes()) + ", "
                                     + Phrases.count(contents.keys(), "key") + asOf(written),
                             json -> {
                                 new SnapshotDocument(name.toString(), contents).json(json);
@@ -168,9 +166,16 @@ record PastBackup(
         }
     }
 
-    private Replay.Written writeTo(Replay replay, Consumer<byte[]> out) {
+    private Replay.Written writeTo(Replay replay, BackupStream out) {
         LongConsumer meter = globals.progress().begin("Writing the backup", ByteMeters.UNKNOWN);
-        return replay.writeTo(out.andThen(part -> meter.accept(part.length)));
+        try (out) {
+            Replay.Written written = replay.writeTo(part -> {
+                out.write(part);
+                meter.accept(part.length);
+            });
+            out.finish();
+            return written;
+        }
     }
 
     private static String asOf(Replay.Written written) {

@@ -16,6 +16,7 @@ import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.cluster.view.NodeView;
+import io.raftctl.storage.files.Gzip;
 import io.raftctl.storage.files.InputFile;
 import io.raftctl.storage.files.SnapshotFile.Contents;
 import io.raftctl.storage.remote.ClusterLog;
@@ -51,6 +52,8 @@ final class SnapshotSaveCommand extends Verb {
             "file to write, DIR/ for a directory, or - for stdout");
     private final Option<Long> keep =
             syntax.number("--keep N", "keep only the newest N good backups in the directory");
+    private final Flag compressFlag =
+            syntax.flag("--compress", "write gzip, as for a FILE that ends in .gz");
     private final Option<Path> config = SharedOptions.config(syntax, """
             read addresses, certificate and backup settings from a node's configuration
             """);
@@ -73,6 +76,7 @@ final class SnapshotSaveCommand extends Verb {
             """);
     private final Value<Duration> stallTimeout = SharedOptions.transferStall(syntax);
     private boolean toDirectory;
+    private boolean compress;
 
     SnapshotSaveCommand() {
         super(Effect.ADJUSTS_CLUSTER, """
@@ -96,9 +100,9 @@ final class SnapshotSaveCommand extends Verb {
                 the replay of the writes that the node has not applied.
                 $ raftctl snapshot save backup.snap
                 $ raftctl snapshot save backup.snap --overwrite -q
-                $ raftctl snapshot save backups/ --keep 7
+                $ raftctl snapshot save backups/ --keep 7 --compress
                 $ raftctl snapshot save --config /etc/raftd/raftd.toml
-                $ raftctl snapshot save - | gzip >backup.snap.gz
+                $ raftctl snapshot save - --compress | ssh vault "cat >backup.snap.gz"
                 $ raftctl snapshot save backup.snap --node n3 --stale -o json
                 $ raftctl snapshot save backup.snap --data-dir /var/lib/raftd
                 $ raftctl snapshot save before.snap --before 8214
@@ -118,6 +122,7 @@ final class SnapshotSaveCommand extends Verb {
             destination.set(settings.backupDirectory());
             toDirectory = true;
             keep.inherit(settings.backupsToKeep());
+            compress = settings.compressesBackups();
         }
     }
 
@@ -132,6 +137,8 @@ final class SnapshotSaveCommand extends Verb {
         }
         toDirectory |=
                 !InputFile.isStream(destination.get()) && Files.isDirectory(destination.get());
+        compress |= compressFlag.isSet()
+                || !toDirectory && destination.get().toString().endsWith(Gzip.ENDING);
         if (keep.get() != null) {
             if (keep.get() < 1) {
                 throw Failure.usage("--keep " + keep.get() + " would keep no backup")
@@ -170,7 +177,7 @@ final class SnapshotSaveCommand extends Verb {
             throw Failure.usage("cannot write a snapshot to a terminal")
                     .withNext(Step.run("snapshot", "save", "backup.snap"));
         }
-        PastBackup past = new PastBackup(globals(), moment, file, target);
+        PastBackup past = new PastBackup(globals(), moment, file, target, compress);
         if (dataDirectory.get() != null) {
             past.fromStopped(dataDirectory.get());
             return;
@@ -191,13 +198,14 @@ final class SnapshotSaveCommand extends Verb {
                 return;
             }
             if (dryRun.isSet()) {
-                printPlan(new BackupDirectory(file, Objects.requireNonNull(view.clusterId())));
+                printPlan(new BackupDirectory(
+                        file, Objects.requireNonNull(view.clusterId()), compress));
                 return;
             }
             if (stale.isSet() && past.fromStranded(probe, view, sources, job)) {
                 return;
             }
-            CurrentBackup backup = new CurrentBackup(globals(), probe, job);
+            CurrentBackup backup = new CurrentBackup(globals(), probe, job, compress);
             if (toDirectory) {
                 backUp(file, to -> backup.save(names, minIndex, to).contents(), view, probe);
                 return;
@@ -268,7 +276,7 @@ final class SnapshotSaveCommand extends Verb {
     private void backUp(
             Path path, Function<Path, Contents> save, ClusterView view, ClusterProbe probe) {
         BackupDirectory directory =
-                new BackupDirectory(path, Objects.requireNonNull(view.clusterId()));
+                new BackupDirectory(path, Objects.requireNonNull(view.clusterId()), compress);
         Path file = directory.prepare(Instant.now());
         SnapshotDocument document = new SnapshotDocument(file.toString(), save.apply(file));
         globals().invocation().changed();

@@ -147,12 +147,17 @@ public final class NodeFile {
         return keep == null ? DEFAULT_KEEP : keep.count();
     }
 
+    public boolean compressesBackups() {
+        TomlValue compress = backup("compress");
+        return compress != null && compress.flag();
+    }
+
     private @Nullable TomlValue backup(String key) {
         TomlValue table = root.get("backup");
         if (table == null) {
             return null;
         }
-        table.allowOnly(List.of("dir", "keep", "interval"));
+        table.allowOnly(List.of("dir", "keep", "interval", "compress"));
         return table.get(key);
     }
 }

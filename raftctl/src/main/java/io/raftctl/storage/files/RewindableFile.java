@@ -99,11 +99,11 @@ public final class RewindableFile implements Closeable {
         return input;
     }
 
-    /** Returns a stream that starts at the first byte. The caller must not close it. */
+    /** Returns the uncompressed content from its first byte. The caller must not close it. */
     public InputStream rewind() throws IOException {
-        return input.meters()
-                .reading(
-                        input.name(), channel.size(), Channels.newInputStream(channel.position(0)));
+        InputStream stored = Channels.newInputStream(channel.position(0));
+        return Gzip.unpacked(
+                input.name(), input.meters().reading(input.name(), channel.size(), stored));
     }
 
     /** Returns the error for a file whose content differs between two reads. */

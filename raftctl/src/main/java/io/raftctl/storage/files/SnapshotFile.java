@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class SnapshotFile {
     public static final String KIND = "snapshot";
 
-    private static final String ANOTHER_COPY = "copy the file again, or use another backup";
+    static final String ANOTHER_COPY = "copy the file again, or use another backup";
 
     /** What the start of a file says. The fields are those of {@link Contents}. */
     public record Header(String clusterId, long index, long timeMs) {}
@@ -74,7 +74,28 @@ public final class SnapshotFile {
             long stateBytes,
             long fileBytes,
             String checksum,
-            int version) {}
+            int version) {
+        /** Returns these contents for a file of this size, which is smaller if it is compressed. */
+        public Contents storedIn(long bytes) {
+            return new Contents(
+                    index,
+                    term,
+                    clusterId,
+                    members,
+                    leaseMs,
+                    timeMs,
+                    keys,
+                    sessions,
+                    users,
+                    roles,
+                    authentication,
+                    revision,
+                    stateBytes,
+                    bytes,
+                    checksum,
+                    version);
+        }
+    }
 
     private final String name;
     private final SnapshotReader reader;
@@ -109,7 +130,9 @@ public final class SnapshotFile {
      */
     public static Contents read(InputFile file) {
         try (InputStream in = file.open()) {
-            return read(file.name(), in);
+            Contents contents = read(file.name(), in);
+            boolean stored = !InputFile.isStream(file.path()) && Files.isRegularFile(file.path());
+            return stored ? contents.storedIn(Files.size(file.path())) : contents;
         } catch (IOException e) {
             throw file.unreadable(KIND, e);
         }
@@ -146,19 +169,20 @@ public final class SnapshotFile {
     /** Returns the header of a file, or null if it does not start with a valid one. */
     public static @Nullable Header header(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            SnapshotHeader header = new SnapshotReader(in).header();
+            SnapshotHeader header = new SnapshotReader(Gzip.unpacked(file.toString(), in)).header();
             return new Header(
                     header.cluster().toString(),
                     header.point().index(),
                     header.point().wallTimeMs());
-        } catch (DamagedSnapshotException e) {
+        } catch (DamagedSnapshotException | DamageException e) {
             return null;
         }
     }
 
     /** Works like {@link #open(String, InputStream)}, but {@code opener} begins the state. */
     static SnapshotFile open(String name, InputStream in, Opener opener) throws IOException {
-        PushbackInputStream peeked = new PushbackInputStream(in, BoltFile.START_BYTES);
+        PushbackInputStream peeked =
+                new PushbackInputStream(Gzip.unpacked(name, in), BoltFile.START_BYTES);
         byte[] start = peeked.readNBytes(BoltFile.START_BYTES);
         peeked.unread(start);
         if (start.length == 0) {
@@ -187,7 +211,7 @@ public final class SnapshotFile {
             throw new DamageException(
                     name + " is not a backup, or must be uncompressed first",
                     damaged(name, e).details(),
-                    "if it is compressed or encrypted, unpack it and give the result");
+                    "if it is encrypted, or compressed but not by gzip, unpack it first");
         }
     }
 

@@ -8,6 +8,7 @@ import io.raftctl.cli.output.Listing;
 import io.raftctl.cli.output.Text;
 import io.raftctl.storage.DamageException;
 import io.raftctl.storage.DirectoryException;
+import io.raftctl.storage.files.Gzip;
 import io.raftctl.storage.files.InputFile;
 import io.raftctl.storage.files.SnapshotFile;
 import io.raftctl.storage.files.SnapshotFile.Contents;
@@ -71,7 +72,8 @@ public record SavedBackup(
 
     public static List<Path> files(Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> file.toString().endsWith(".snap"))
+            return files.filter(file -> file.toString().endsWith(".snap")
+                            || file.toString().endsWith(".snap" + Gzip.ENDING))
                     .filter(file -> Files.isRegularFile(file)
                             || Files.isSymbolicLink(file) && !Files.exists(file))
                     .toList();

@@ -151,7 +151,7 @@ class SnapshotTranscriptTest {
         Cli cli = cli().with("TMPDIR", scratch.toString());
         transcript.comment("the input is empty, compressed, or cut off");
         run(cli, "snapshot verify -");
-        run(cli.stdin(new byte[] {0x1f, (byte) 0x8b, 8}), "snapshot inspect -");
+        run(cli.stdin(new byte[] {0x28, (byte) 0xb5, 0x2f}), "snapshot inspect -");
         run(cli.stdin(Arrays.copyOf(SAMPLE.bytes(), 5000)), "snapshot restore - --yes");
         assertThat(store.asked).isEmpty();
         transcript.comment("the input is intact");

@@ -60,7 +60,7 @@ class WrongFileTest {
                 "kv scan --snapshot -"
             })
     void anyOtherFileMayBeCompressed(String line) {
-        for (String start : List.of("1f8b08", "504b0304", "28b52ffd")) {
+        for (String start : List.of("425a68", "504b0304", "28b52ffd")) {
             Cli.Result result =
                     cluster.cli().stdin(HexFormat.of().parseHex(start)).run(line.split(" "));
             assertThat(result.exit()).isEqualTo(9);
