@@ -23,7 +23,7 @@ _raftctl_takes() {
     'status:--interval') values='' ;;
     'doctor:--max-lag') values='' ;;
     'dashboard:--interval' | 'dashboard:--refresh') values='' ;;
-    'dashboard:--view') values='overview elections network log events speed locks keys clients' ;;
+    'dashboard:--view') values='overview elections network log events speed locks keys clients snapshots' ;;
     'dashboard:--record') values='@files' ;;
     'dashboard:--replay') values='@files' ;;
     'elections history:--data-dir') values='@directories' ;;

@@ -10,7 +10,7 @@ function __raftctl_takes
         case 'dashboard:--interval' 'dashboard:--refresh'
             echo ''
         case 'dashboard:--view'
-            echo 'overview elections network log events speed locks keys clients'
+            echo 'overview elections network log events speed locks keys clients snapshots'
         case 'dashboard:--record'
             echo '@files'
         case 'dashboard:--replay'

@@ -34,6 +34,22 @@ public final class TransferWatch {
                     null);
         }
 
+        /** Returns the transfer of a snapshot to a node. */
+        public static Activity of(String node, NodeView.Transfer bytes) {
+            return new Activity(
+                    node + " receives a snapshot",
+                    bytes.doneBytes(),
+                    bytes.totalBytes(),
+                    bytes.etaMs());
+        }
+
+        /** Returns the average rate so far, from which the node has estimated the time, or null. */
+        public @Nullable Long bytesPerSecond() {
+            return etaMs == null || etaMs <= 0 || doneBytes >= totalBytes
+                    ? null
+                    : (Long) Math.round((totalBytes - doneBytes) * 1000.0 / etaMs);
+        }
+
         public String text() {
             return name + ": " + Phrases.sizeOf(doneBytes, totalBytes)
                     + (etaMs == null ? "" : ", " + roughly(etaMs) + " left");
@@ -78,13 +94,7 @@ public final class TransferWatch {
             return Activity.of(sender.getNode(), sender.getSnapshotWork());
         }
         NodeView.Transfer bytes = member.transfer();
-        return bytes == null
-                ? null
-                : new Activity(
-                        member.name() + " receives a snapshot",
-                        bytes.doneBytes(),
-                        bytes.totalBytes(),
-                        bytes.etaMs());
+        return bytes == null ? null : Activity.of(member.name(), bytes);
     }
 
     /** Returns whether the transfer has got further than in all earlier views. */

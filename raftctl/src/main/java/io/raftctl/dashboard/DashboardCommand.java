@@ -65,10 +65,10 @@ public final class DashboardCommand extends Verb {
     public DashboardCommand() {
         super(Effect.READS_CLUSTER, """
                 Watch the cluster live
-                The first line says whether all is well and how many more voters can fail. Nine
-                views show the nodes, elections, network, log, events, speed, locks, keys and
-                clients.
-                Press ? to list the keyboard shortcuts, and q to quit. In the Log view, / searches
+                The first line says whether all is well and how many more voters can fail. Ten
+                views show the nodes, elections, network, log, events, speed, locks, keys, clients
+                and snapshots. Press ? to list the keyboard shortcuts, and q to quit.
+                In the Log view, / searches
                 the whole log. Seven keys change the cluster: T transfers leadership, S takes a
                 snapshot, I installs one, A adds a member, R removes one, X replaces one, and U
                 undoes a write. Before each change, the dashboard shows the expected effect and asks
@@ -159,7 +159,7 @@ public final class DashboardCommand extends Verb {
                 context == null || context.name() == null
                         ? null
                         : new DashboardOptions.Context(context.name(), context.production()));
-        return new DashboardRunner(globals(), options, view.get().number());
+        return new DashboardRunner(globals(), options, view.get());
     }
 
     private int showCluster() {

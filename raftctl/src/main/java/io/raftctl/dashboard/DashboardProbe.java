@@ -14,6 +14,7 @@ import io.raftctl.dashboard.model.Poll;
 import io.raftctl.log.RecentEntries;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Activity;
+import io.raftd.protocol.wire.SnapshotInfo;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -120,11 +121,16 @@ final class DashboardProbe implements Closeable {
         List<NodeEvent> events = new ArrayList<>();
         Map<String, RecentEntries> logs = new HashMap<>();
         Map<String, Activity> activity = new HashMap<>();
+        Map<String, SnapshotInfo> snapshots = new HashMap<>();
         for (Map.Entry<String, NodeFeed> feed : feeds.entrySet()) {
             boolean leads = feed.getKey().equals(leader);
             NodeFeed.Service own = feed.getValue().service(deadline, leads);
             service = leads ? own : service;
             NodeFeed.News news = feed.getValue().news(deadline);
+            SnapshotInfo snapshot = feed.getValue().snapshot();
+            if (snapshot != null) {
+                snapshots.put(feed.getKey(), snapshot);
+            }
             if (news != null) {
                 events.addAll(news.events());
                 news.log().forEach(logs::putIfAbsent);
@@ -150,6 +156,7 @@ final class DashboardProbe implements Closeable {
                         service.readUs(),
                         service.read())
                 .withFlaws(flaws)
+                .withSnapshots(snapshots)
                 .withLogDenial(logDenial)
                 .with(service.locks())
                 .with(activity, reading.lateMs());

@@ -25,14 +25,13 @@ import org.jspecify.annotations.Nullable;
 final class DashboardRunner {
     private static final Duration ACTION_TIMEOUT = Duration.ofMinutes(2);
     private static final long TICK_MS = 1000;
-    private static final int KEYS_VIEW = 8;
 
     private final Globals globals;
     private final DashboardOptions options;
-    private final int view;
+    private final StartView view;
 
-    /** Creates a runner that starts on view number {@code view}, counting from 1. */
-    DashboardRunner(Globals globals, DashboardOptions options, int view) {
+    /** Creates a runner that starts on {@code view}. */
+    DashboardRunner(Globals globals, DashboardOptions options, StartView view) {
         this.globals = globals;
         this.options = options;
         this.view = view;
@@ -76,7 +75,7 @@ final class DashboardRunner {
     /** Feeds the poll results to a new dashboard and prints its screen to standard output. */
     void printOnce(Stream<Poll> polls, int columns, int rows) {
         UiEventQueue answers = new UiEventQueue();
-        try (ClusterKeyReader keys = view == KEYS_VIEW ? keys(answers) : null) {
+        try (ClusterKeyReader keys = view == StartView.KEYS ? keys(answers) : null) {
             Dashboard dashboard = dashboard(new NoActions(), keys, null);
             polls.forEach(each -> dashboard.on(new UiEvent.Polled(each)));
             if (keys != null) {
@@ -97,7 +96,7 @@ final class DashboardRunner {
     private Dashboard dashboard(
             ActionRunner actions, @Nullable KeyReader keys, @Nullable LogReader log) {
         Dashboard dashboard = new Dashboard(options, actions, keys, log);
-        dashboard.show(view - 1);
+        dashboard.show(view.index());
         return dashboard;
     }
 

@@ -11,6 +11,9 @@ import io.raftctl.log.LogTailReader;
 import io.raftctl.log.RecentEntries;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.wire.Activity;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.SnapshotInfo;
+import io.raftd.protocol.wire.SnapshotList;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +26,10 @@ final class NodeFeed {
     /** How long it leaves alone what it may not read, so that it hammers no node with refusals. */
     private static final long DENIAL_NS = TimeUnit.MINUTES.toNanos(1);
 
+    private static final Request SNAPSHOT_LIST = Request.newBuilder()
+            .setSnapshotList(SnapshotList.getDefaultInstance())
+            .build();
+
     private final ClusterProbe probe;
     private final Duration timeout;
     private final JournalTail journal;
@@ -33,6 +40,7 @@ final class NodeFeed {
     private long locksDueAt = System.nanoTime();
     private LockSurvey locks = LockSurvey.NONE;
     private boolean hasSeries;
+    private volatile @Nullable SnapshotInfo snapshot;
     private Service lastService = Service.UNTRIED;
 
     /** @param log the node's tail by its id, or empty if it cannot be read */
@@ -66,6 +74,9 @@ final class NodeFeed {
         Outcome activity =
                 probe.client().ask(node.address(), NodeActivity.request(!hasSeries), timeout);
         hasSeries |= activity.ok();
+        if (activity.ok()) {
+            describeSnapshot(node);
+        }
         List<NodeEvent> events = journal.next(List.of(node.address()));
         Map<String, RecentEntries> tail = Map.of();
         if (System.nanoTime() - logDueAt >= 0) {
@@ -77,6 +88,25 @@ final class NodeFeed {
                 tail,
                 log.denial(),
                 activity.ok() ? activity.response().getActivity() : null);
+    }
+
+    /** Asks only if the node's status names a snapshot that is not known yet. */
+    private void describeSnapshot(NodeView node) {
+        long index = node.status() == null ? 0 : node.status().getSnapshotIndex();
+        SnapshotInfo known = snapshot;
+        if (index != 0 && (known == null || known.getIndex() != index)) {
+            Outcome listed = probe.client().ask(node.address(), SNAPSHOT_LIST, timeout);
+            listed.response()
+                    .getSnapshotsListed()
+                    .getSnapshotsList()
+                    .forEach(newest -> snapshot = newest);
+        }
+    }
+
+    /** Returns the last snapshot that the node has described, or null. */
+    @Nullable
+    SnapshotInfo snapshot() {
+        return snapshot;
     }
 
     private Service service(NodeView leader) {

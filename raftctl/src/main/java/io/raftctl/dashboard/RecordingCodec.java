@@ -1,6 +1,8 @@
 package io.raftctl.dashboard;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
 import io.raftctl.cli.output.Json;
 import io.raftctl.cli.output.JsonFields;
 import io.raftctl.cluster.TrialRead;
@@ -14,6 +16,7 @@ import io.raftctl.log.RecentEntries;
 import io.raftctl.log.RecentEntries.Line;
 import io.raftd.client.Contact;
 import io.raftd.protocol.wire.Activity;
+import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Advice;
 import io.raftd.text.WireText;
@@ -60,8 +63,11 @@ final class RecordingCodec {
                 .array(
                         "activity",
                         new TreeMap<>(poll.activity()).entrySet(),
-                        (item, node) -> item.put("node", node.getKey())
-                                .put("report", base64(node.getValue().toByteArray())))
+                        RecordingCodec::report)
+                .array(
+                        "snapshots",
+                        new TreeMap<>(poll.snapshots()).entrySet(),
+                        RecordingCodec::report)
                 .strings(
                         "events",
                         poll.events().stream()
@@ -71,6 +77,10 @@ final class RecordingCodec {
                         "logs",
                         new TreeMap<>(poll.logs()).entrySet(),
                         (item, log) -> log(item, log.getKey(), log.getValue(), old)));
+    }
+
+    private static void report(Json json, Map.Entry<String, ? extends MessageLite> node) {
+        json.put("node", node.getKey()).put("report", base64(node.getValue().toByteArray()));
     }
 
     /** Writes the locks if they have changed since the previous line. */
@@ -176,20 +186,21 @@ final class RecordingCodec {
                         new TrialRead(poll.stringOrNull("unserved"), false))
                 .withLogDenial(poll.has("logDenial") ? poll.stringOrNull("logDenial") : null)
                 .with(previousLocks)
-                .with(activity(poll), lateMs);
+                .withSnapshots(reports(poll, "snapshots", SnapshotInfo.parser()))
+                .with(reports(poll, "activity", Activity.parser()), lateMs);
     }
 
-    private static Map<String, Activity> activity(JsonFields poll) {
-        Map<String, Activity> reports = new HashMap<>();
+    /** Reads a message of each node. Older recordings have none. */
+    private static <T> Map<String, T> reports(JsonFields poll, String name, Parser<T> parser) {
+        Map<String, T> reports = new HashMap<>();
         try {
-            for (JsonFields node :
-                    poll.has("activity") ? poll.objects("activity") : List.<JsonFields>of()) {
+            for (JsonFields node : poll.has(name) ? poll.objects(name) : List.<JsonFields>of()) {
                 reports.put(
                         node.string("node"),
-                        Activity.parseFrom(Base64.getDecoder().decode(node.string("report"))));
+                        parser.parseFrom(Base64.getDecoder().decode(node.string("report"))));
             }
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException("a report of activity cannot be decoded", e);
+            throw new IllegalArgumentException("a report of " + name + " cannot be decoded", e);
         }
         return reports;
     }

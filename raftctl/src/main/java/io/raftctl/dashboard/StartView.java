@@ -4,7 +4,6 @@ import io.raftctl.cli.Failure;
 import io.raftd.text.Phrases;
 import io.raftd.text.TypedText;
 import io.raftd.units.Quantities;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,16 +18,23 @@ enum StartView {
     SPEED,
     LOCKS,
     KEYS,
-    CLIENTS;
+    CLIENTS,
+    SNAPSHOTS;
 
-    int number() {
-        return List.of(values()).indexOf(this) + 1;
+    /** Returns the position among the tabs, from 0. */
+    int index() {
+        return List.of(values()).indexOf(this);
     }
 
-    /** Parses a view's name or number. */
+    /** Returns the digit that opens the view. */
+    int number() {
+        return (index() + 1) % 10;
+    }
+
+    /** Parses a view's name, or the digit that opens it. */
     static StartView parse(String typed) {
         String word = TypedText.strip(typed);
-        long number = word.matches("[-+]?[0-9].*") ? Quantities.integer(word) : 0;
+        long number = word.matches("[-+]?[0-9].*") ? Quantities.integer(word) : -1;
         List<String> choices = new ArrayList<>();
         for (StartView view : values()) {
             if (view.number() == number || view.name().equalsIgnoreCase(word)) {
@@ -36,8 +42,8 @@ enum StartView {
             }
             choices.add(view.name().toLowerCase(Locale.ROOT));
         }
-        throw Failure.usage("--view " + typed + " is not between 1 and " + choices.size()
-                        + ", and not the name of a view")
+        throw Failure.usage(
+                        "--view " + typed + " is not between 0 and 9, and not the name of a view")
                 .withNext(Phrases.or(choices));
     }
 }

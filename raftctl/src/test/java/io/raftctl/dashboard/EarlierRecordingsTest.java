@@ -71,6 +71,14 @@ class EarlierRecordingsTest {
         assertThat(replay.type("9").screen(80, 24)).contains("No node reports its clients");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"first-release", "second-release", "third-release"})
+    void snapshotsViewHasWhatWasRecorded(String release) throws IOException {
+        assertThat(new Replay(release).until("healthy").type("0").screen(80, 24))
+                .contains("[0 Snapshots]", "No backup is recorded")
+                .containsPattern("n1 +(none|\\d+) +- +- +[\\d,]+ ");
+    }
+
     /** Captures the plan and the result of the action whose dialog is open, and closes it. */
     private void act(Replay replay, String scene, Action action, String confirmation) {
         answer(replay, scene + "-plan", action, true);

@@ -80,6 +80,7 @@ record RecordedScenes(Map<String, Integer> scenes, Map<String, List<String>> out
                 p.readError(),
                 p.locks(),
                 p.activity(),
-                p.lateMs());
+                p.lateMs(),
+                p.snapshots());
     }
 }

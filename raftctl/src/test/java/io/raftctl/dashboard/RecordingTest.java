@@ -18,6 +18,7 @@ import io.raftctl.log.RecentEntries;
 import io.raftctl.log.RecentEntries.Line;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Uuids;
+import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Advice;
 import java.io.File;
@@ -81,6 +82,14 @@ class RecordingTest {
                 logs,
                 readError == null ? 100 + number : null,
                 new TrialRead(readError, false));
+    }
+
+    @Test
+    void snapshotsAreRecorded() {
+        Map<String, SnapshotInfo> snapshots = Map.of(
+                "n1/a", SnapshotInfo.newBuilder().setIndex(7).setBytes(900).build());
+        String line = new RecordingCodec().write(POLLS.getFirst().withSnapshots(snapshots));
+        assertThat(new RecordingCodec().read(line).snapshots()).isEqualTo(snapshots);
     }
 
     @Test

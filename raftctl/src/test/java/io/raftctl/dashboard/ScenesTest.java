@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestFactory;
  */
 class ScenesTest {
     private static final Path PICTURE = Sources.ROOT.resolve("raftctl/docs/dashboard.svg");
-    private static final List<String> VIEWS = List.of("1", "2", "3", "4", "5", "6", "7", "9");
+    private static final List<String> VIEWS = List.of("1", "2", "3", "4", "5", "6", "7", "9", "0");
 
     @TestFactory
     List<DynamicTest> screensMatchGoldenFiles() throws IOException {

@@ -11,6 +11,7 @@ import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.cluster.view.NodeView;
 import io.raftctl.keys.lock.LockSurvey;
 import io.raftd.names.EventType;
+import io.raftd.protocol.wire.SnapshotInfo;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -46,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param logs each node's last log entries, by node id
  * @param logDenial why the user may not read the logs, or null
  * @param observations what the dashboard itself has seen
+ * @param snapshots see {@link Poll#snapshots}
  */
 public record DashboardState(
         long nowMs,
@@ -63,7 +65,8 @@ public record DashboardState(
         @Nullable String logDenial,
         Observations observations,
         LockSurvey locks,
-        Activities activities) {
+        Activities activities,
+        Map<String, SnapshotInfo> snapshots) {
     private static final long HOUR_MS = 3_600_000;
     private static final long THINNED_MS = 900;
     private static final int SHORT_DISK_ID_LENGTH = 8;
@@ -93,7 +96,8 @@ public record DashboardState(
             null,
             Observations.NONE,
             LockSurvey.NONE,
-            Activities.NONE);
+            Activities.NONE,
+            Map.of());
 
     public DashboardState {
         nodes = List.copyOf(nodes);
@@ -182,7 +186,8 @@ public record DashboardState(
                 logDenial,
                 observations,
                 locks,
-                activities);
+                activities,
+                snapshots);
     }
 
     /** Returns whether the poll has found another cluster, as it does after a recovery. */
@@ -226,7 +231,8 @@ public record DashboardState(
                 poll.logDenial(),
                 observations.with(poll, nodes, next),
                 locks.updated(poll.locks()),
-                activities.with(poll, next));
+                activities.with(poll, next),
+                poll.snapshots());
     }
 
     /**

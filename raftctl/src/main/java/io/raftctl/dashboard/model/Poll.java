@@ -8,6 +8,7 @@ import io.raftctl.cluster.view.ProbeResult;
 import io.raftctl.keys.lock.LockSurvey;
 import io.raftctl.log.RecentEntries;
 import io.raftd.protocol.wire.Activity;
+import io.raftd.protocol.wire.SnapshotInfo;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param readError why the read failed, or null if it succeeded or was not tried
  * @param activity the reports that have come since the previous poll, by {@link NodeState#key}
  * @param lateMs for the nodes whose status is old, by address, how long a newer one is overdue
+ * @param snapshots the newest snapshot that each node has described, by {@link NodeState#key}
  */
 public record Poll(
         long timeMs,
@@ -44,7 +46,8 @@ public record Poll(
         @Nullable String readError,
         LockSurvey locks,
         Map<String, Activity> activity,
-        Map<String, Long> lateMs) {
+        Map<String, Long> lateMs,
+        Map<String, SnapshotInfo> snapshots) {
     /** An answer that is overdue by less is not worth a word. */
     private static final long LATE_MS = 400;
 
@@ -81,6 +84,7 @@ public record Poll(
                 read.isBusy() ? null : read.error(),
                 LockSurvey.NONE,
                 Map.of(),
+                Map.of(),
                 Map.of());
     }
 
@@ -97,7 +101,8 @@ public record Poll(
                 readError,
                 locks,
                 reports,
-                late);
+                late,
+                snapshots);
     }
 
     /** Returns whether a node's status is old enough to mislead. */
@@ -119,7 +124,8 @@ public record Poll(
                 readError,
                 survey,
                 activity,
-                lateMs);
+                lateMs,
+                snapshots);
     }
 
     /** Returns a copy of this poll that says why the user may not read the logs. */
@@ -136,7 +142,25 @@ public record Poll(
                 readError,
                 locks,
                 activity,
-                lateMs);
+                lateMs,
+                snapshots);
+    }
+
+    public Poll withSnapshots(Map<String, SnapshotInfo> newest) {
+        return new Poll(
+                timeMs,
+                probeResults,
+                cluster,
+                events,
+                flaws,
+                logs,
+                logDenial,
+                readUs,
+                readError,
+                locks,
+                activity,
+                lateMs,
+                Map.copyOf(newest));
     }
 
     public Poll withFlaws(Map<String, List<String>> damage) {
@@ -152,7 +176,8 @@ public record Poll(
                 readError,
                 locks,
                 activity,
-                lateMs);
+                lateMs,
+                snapshots);
     }
 
     /** Returns the view, marked as diverged if two members have committed different entries. */

@@ -52,11 +52,12 @@ final class KeyLine {
             return ofLog(log);
         }
         boolean selects = pane.selected(state) != null;
-        boolean members = changes && pane.listsNodes();
+        boolean members = changes && pane.listsNodes() && !pane.listsSnapshots();
         String enter = pane.listsElections() ? "steps" : pane.listsKeys() ? "open" : "details";
         return addIf(selects && columns >= Canvas.NARROW, "Enter " + enter)
                 .addIf(selects && pane.isHistory(), "e log")
                 .addIf(live && pane.listsKeys(), "Esc up", "r reload")
+                .addIf(changes && pane.listsSnapshots(), "S snapshot", "I install")
                 .addGeneral()
                 .addIf(members, "T transfer", "S snapshot", "A add", "R remove")
                 .addIf(members && columns > Canvas.NORMAL, "X replace", "I install")

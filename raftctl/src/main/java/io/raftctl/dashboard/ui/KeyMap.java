@@ -38,9 +38,9 @@ final class KeyMap {
             view(7, "locks and who waits"),
             view(8, "what fills the store"),
             view(9, "the busiest clients"),
+            view(10, "snapshots and backups"),
             bind("Tab, S-Tab", "next, previous view", d -> d.cycleView(1), "Tab"),
-            bind("k, Up", "up", d -> d.move(-1), "k", "ArrowUp"),
-            bind("j, Down", "down", d -> d.move(1), "j", "ArrowDown"),
+            bind("Up, Down", "a row up, down; k, j", d -> d.move(-1), "k", "ArrowUp"),
             bind("PgUp, PgDn", "a page up, down; ^B, ^F", d -> d.movePages(-1), "PageUp", "^b"),
             bind("g, Home", "first row", Dashboard::moveToStart, "g", "Home"),
             bind("G, End", "newest row, and follow", Dashboard::moveToEnd, "G", "End"),
@@ -79,6 +79,7 @@ final class KeyMap {
     /** The bindings that share a line of the help popup with their opposite. */
     static final List<Binding> OPPOSITES = List.of(
             bind("S-Tab", "previous view", d -> d.cycleView(-1), "ReverseTab"),
+            bind("Down", "a row down", d -> d.move(1), "j", "ArrowDown"),
             bind("PgDn", "a page down", d -> d.movePages(1), "PageDown", "^f"),
             bind("-", "zoom out", d -> d.zoom(false), "-"),
             bind("<", "replay: slower", d -> d.changeSpeed(false), "<"));
@@ -86,7 +87,7 @@ final class KeyMap {
     private KeyMap() {}
 
     private static Binding view(int number, String description) {
-        String key = String.valueOf(number);
+        String key = String.valueOf(number % 10);
         return bind(key, description, d -> d.show(number - 1), key);
     }
 

@@ -26,8 +26,19 @@ final class ScreenFrame {
     private static final int SHORT_ID_LENGTH = 8;
 
     /** With these, all names fit in 80 columns. */
-    private static final Map<String, String> SHORT_NAMES =
-            Map.of("Elections", "Elect", "Network", "Net");
+    private static final Map<String, String> SHORT_NAMES = Map.of(
+            "Overview",
+            "Over",
+            "Elections",
+            "Elect",
+            "Network",
+            "Net",
+            "Events",
+            "Event",
+            "Clients",
+            "Client",
+            "Snapshots",
+            "Snap");
 
     private final Canvas canvas;
     private final DashboardState state;
@@ -44,8 +55,8 @@ final class ScreenFrame {
         NUMBERS;
 
         Spans of(int index, String name, boolean current) {
-            String number = String.valueOf(index + 1);
-            Spans tab = current
+            String number = String.valueOf((index + 1) % 10);
+            return current
                     ? Spans.of("[" + number + " " + name + "]", CellStyle.SELECTED)
                     : Spans.of(number, CellStyle.STRONG)
                             .add(
@@ -56,7 +67,10 @@ final class ScreenFrame {
                                                             ? SHORT_NAMES.getOrDefault(name, name)
                                                             : name),
                                     CellStyle.FAINT);
-            return tab.add(this == WIDE ? "  " : " ", CellStyle.PLAIN);
+        }
+
+        int gap() {
+            return this == WIDE ? 2 : 1;
         }
     }
 
@@ -76,11 +90,13 @@ final class ScreenFrame {
         if (!hasTabs()) {
             return;
         }
-        int space = canvas.columns() - canvas.width(tag);
+        int space = canvas.columns() - (canvas.width(tag) == 0 ? 0 : canvas.width(tag) + 1);
         TabForm form = Stream.of(TabForm.values())
                 .filter(each -> canvas.width(IntStream.range(0, panes.size())
-                                .mapToObj(i -> each.of(i, panes.get(i).name(), i == current))
-                                .reduce(Spans.EMPTY, Spans::add))
+                                        .mapToObj(
+                                                i -> each.of(i, panes.get(i).name(), i == current))
+                                        .reduce(Spans.EMPTY, Spans::add))
+                                + each.gap() * (panes.size() - 1)
                         <= space)
                 .findFirst()
                 .orElse(TabForm.NUMBERS);
@@ -89,7 +105,7 @@ final class ScreenFrame {
             Spans tab = form.of(i, panes.get(i).name(), i == current);
             canvas.put(column, 1, tab);
             canvas.part(column, 1, canvas.width(tab), 1).selects(new Tab(i));
-            column += canvas.width(tab);
+            column += canvas.width(tab) + form.gap();
         }
         ClusterView known = state.answered();
         Spans right = tag;

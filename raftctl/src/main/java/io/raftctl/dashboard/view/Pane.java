@@ -61,7 +61,7 @@ public sealed class Pane<T extends ViewItem> permits LogPane {
         this.followsEnd = followsEnd;
     }
 
-    /** Creates a pane for each view, ordered by the keyboard shortcuts 1 to 9. */
+    /** Creates a pane for each view, ordered by the keyboard shortcuts 1 to 9 and 0. */
     public static List<Pane<?>> all(LogPane log, KeyBrowser keys) {
         IntFunction<String> nodes = n -> Phrases.count(n, "node");
         return List.of(
@@ -77,7 +77,8 @@ public sealed class Pane<T extends ViewItem> permits LogPane {
                 new Pane<>("Speed", nodes, new SpeedView(), false),
                 new Pane<>("Locks", n -> Phrases.count(n, "lock"), new LocksView(), false),
                 new Pane<>("Keys", n -> Phrases.count(n, "row"), new KeysView(keys), false),
-                new Pane<>("Clients", n -> Phrases.count(n, "client"), new ClientsView(), false));
+                new Pane<>("Clients", n -> Phrases.count(n, "client"), new ClientsView(), false),
+                new Pane<>("Snapshots", nodes, new SnapshotsView(), false));
     }
 
     public String name() {
@@ -175,7 +176,14 @@ public sealed class Pane<T extends ViewItem> permits LogPane {
     }
 
     public boolean listsNodes() {
-        return view instanceof Overview || view instanceof NetworkView || view instanceof SpeedView;
+        return view instanceof Overview
+                || view instanceof NetworkView
+                || view instanceof SpeedView
+                || listsSnapshots();
+    }
+
+    public boolean listsSnapshots() {
+        return view instanceof SnapshotsView;
     }
 
     public boolean zooms() {

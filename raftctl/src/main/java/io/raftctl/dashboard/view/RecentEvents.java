@@ -7,6 +7,8 @@ import io.raftctl.cluster.timeline.NodeEvent;
 import io.raftctl.cluster.timeline.Outage;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
+import io.raftctl.dashboard.canvas.Layout;
+import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
@@ -19,7 +21,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
-/** The latest events in the dashboard's Overview, oldest first. The last election always stays. */
+/**
+ * The latest events, oldest first. The Overview always keeps the last election among them, and the
+ * Snapshots view the last restore.
+ */
 final class RecentEvents {
     /** The intermediate steps, such as the votes of an election. The Events view shows them. */
     private static final Set<EventType> STEPS = Set.of(
@@ -39,6 +44,15 @@ final class RecentEvents {
             EventType.CONFIG_CHANGED,
             EventType.SNAPSHOT_SENT);
 
+    private static final Set<EventType> SNAPSHOTS = Set.of(
+            EventType.SNAPSHOT_TAKEN,
+            EventType.SNAPSHOT_SENT,
+            EventType.SNAPSHOT_INSTALLED,
+            EventType.LOG_REBUILT,
+            EventType.RESTORED);
+
+    private static final int SNAPSHOT_ROWS = 12;
+
     private record Row(long timeMs, String node, String text, CellStyle style) {}
 
     private RecentEvents() {}
@@ -57,10 +71,37 @@ final class RecentEvents {
         all.addAll(elections);
         all.addAll(others(state));
         all.sort(Comparator.comparingLong(Row::timeMs));
+        draw(canvas, state, all, elections);
+    }
+
+    /** Adds a panel with the latest snapshots, installations and restores. */
+    static void addSnapshots(Layout layout, int rank, DashboardState state) {
+        List<EventLine> lines = EventLine.of(
+                state.events().stream()
+                        .filter(event -> SNAPSHOTS.contains(event.kind()))
+                        .toList(),
+                List.of());
+        List<Row> all = lines.stream().map(RecentEvents::row).toList();
+        List<Row> restores = lines.stream()
+                .filter(line -> line.event().is(EventType.RESTORED))
+                .map(RecentEvents::row)
+                .toList();
+        Panel panel = Panel.of("Recent snapshots and restores", canvas -> {
+            if (all.isEmpty()) {
+                canvas.put(0, 0, "None among the latest events", CellStyle.FAINT);
+            }
+            draw(canvas, state, all, restores);
+        });
+        layout.add(rank, panel).rows(2, Math.min(all.size(), SNAPSHOT_ROWS));
+    }
+
+    /** Draws the last rows that fit. The last of {@code notable} is among them, however old. */
+    private static void draw(
+            Canvas canvas, DashboardState state, List<Row> all, List<Row> notable) {
         List<Row> rows =
                 new ArrayList<>(all.subList(Math.max(0, all.size() - canvas.rows()), all.size()));
-        if (rows.size() > 1 && !elections.isEmpty() && !rows.contains(elections.getLast())) {
-            rows.set(0, elections.getLast());
+        if (rows.size() > 1 && !notable.isEmpty() && !rows.contains(notable.getLast())) {
+            rows.set(0, notable.getLast());
         }
         int times = rows.stream()
                 .mapToInt(row -> ShortText.utc(row.timeMs, state.nowMs()).length())
@@ -75,6 +116,10 @@ final class RecentEvents {
             canvas.put(times + 2, i, canvas.fitName(row.node, names), CellStyle.PLAIN);
             canvas.put(times + names + 4, i, row.text, row.style);
         }
+    }
+
+    private static Row row(EventLine line) {
+        return new Row(line.event().timeMs(), line.node(), line.sentence(), line.style());
     }
 
     private static Row row(Outage outage, long endMs) {
@@ -113,7 +158,7 @@ final class RecentEvents {
                     last.is(EventType.SLOW_WRITE)
                             ? "slow writes of term " + last.term()
                             : line.key(),
-                    new Row(last.timeMs(), last.node(), line.sentence(), line.style()));
+                    row(line));
         }
         return List.copyOf(rows.values());
     }

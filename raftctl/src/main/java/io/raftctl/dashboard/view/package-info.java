@@ -1,5 +1,5 @@
 /**
- * The dashboard's nine views. A {@link io.raftctl.dashboard.view.View} derives items from the
+ * The dashboard's ten views. A {@link io.raftctl.dashboard.view.View} derives items from the
  * dashboard state and arranges them in panels. A {@link io.raftctl.dashboard.view.Pane} holds the
  * selection and the filter for one view.
  */

@@ -60,6 +60,7 @@ class DashboardStateTest {
                 null,
                 LockSurvey.NONE,
                 Map.of(),
+                Map.of(),
                 Map.of());
     }
 
@@ -162,6 +163,7 @@ class DashboardStateTest {
                 null,
                 null,
                 LockSurvey.NONE,
+                Map.of(),
                 Map.of(),
                 Map.of()));
         assertThat(state.logs()).containsOnlyKeys("n1", "n2");

@@ -76,7 +76,7 @@ class DashboardTest {
         screen.press(KeyType.Tab);
         assertThat(row(1)).contains("[2 Elections]");
         screen.press(KeyType.ReverseTab, KeyType.ReverseTab);
-        assertThat(row(1)).contains("[9 Clients]");
+        assertThat(row(1)).contains("[0 Snapshots]");
         screen.press(KeyType.Tab);
         assertThat(row(1)).contains("[1 Overview]");
     }

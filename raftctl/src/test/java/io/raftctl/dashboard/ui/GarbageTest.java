@@ -71,7 +71,7 @@ class GarbageTest {
             dashboard.on(new UiEvent.Resized(200, 50));
             dashboard.on(poll);
             dashboard.on(new UiEvent.Ticked(Long.MAX_VALUE));
-            for (char view = '1'; view <= '7'; view++) {
+            for (char view = '0'; view <= '7'; view++) {
                 press(dashboard, view);
                 sizes(dashboard);
                 popups(dashboard);
@@ -176,6 +176,7 @@ class GarbageTest {
                 Long.MAX_VALUE,
                 null,
                 LockSurvey.NONE,
+                Map.of(),
                 Map.of(),
                 Map.of()));
     }

@@ -49,6 +49,7 @@ class GoldenTest {
     Stream<DynamicTest> screensMatchGoldenFiles() {
         lockView();
         logSearch();
+        snapshotsView();
         edgeCases();
         popups();
         transferAndSnapshotDialogs();
@@ -62,6 +63,7 @@ class GoldenTest {
     void everyGoldenFileIsUsed() throws IOException {
         lockView();
         logSearch();
+        snapshotsView();
         edgeCases();
         popups();
         transferAndSnapshotDialogs();
@@ -125,6 +127,16 @@ class GoldenTest {
                                 .press(KeyType.Enter))
                         .type("U")
                         .on(LogViewTest.UNDO_PLAN));
+    }
+
+    private void snapshotsView() {
+        for (int columns : List.of(60, 80, 160)) {
+            TestScreen screen = plain(columns, columns == 60 ? 15 : 24);
+            screens.put(
+                    "snapshots-" + columns,
+                    screen.on(SnapshotsViewTest.poll(SnapshotsViewTest.transferring()))
+                            .type("0"));
+        }
     }
 
     private void lockView() {

@@ -54,6 +54,7 @@ class ZoomTest {
                 null,
                 none.observations(),
                 none.locks(),
-                none.activities());
+                none.activities(),
+                Map.of());
     }
 }
