@@ -210,6 +210,7 @@ class RequestDispatcherTest {
                         "parent_cluster",
                         "joint",
                         "learners",
+                        "checkpoints",
                         "faults",
                         "backup_time_ms",
                         "held_back_by",
