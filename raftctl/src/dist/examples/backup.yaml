@@ -46,7 +46,7 @@ spec:
                 - snapshot
                 - save
                 # The top directory of the volume belongs to root, so raftctl could not make it private.
-                - /backups/raftd/
+                - /var/lib/raftd/backups/
                 - --keep=7
                 - --compress
               resources:
@@ -57,7 +57,7 @@ spec:
                 readOnlyRootFilesystem: true
                 capabilities: {drop: [ALL]}
               volumeMounts:
-                - {name: backups, mountPath: /backups}
+                - {name: backups, mountPath: /var/lib/raftd}
                 - {name: tmp, mountPath: /tmp}
                 - {name: tls, mountPath: /etc/raftd/tls, readOnly: true}
           volumes:

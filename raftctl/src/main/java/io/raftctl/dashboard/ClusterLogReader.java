@@ -3,9 +3,11 @@ package io.raftctl.dashboard;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.diagnosis.Answer;
 import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.dashboard.model.LogPlace;
 import io.raftctl.dashboard.model.LogReader;
+import io.raftctl.dashboard.model.TextFilter;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.terminal.UiEventQueue;
 import io.raftctl.log.LogCircumstances;
@@ -15,9 +17,11 @@ import io.raftctl.storage.entries.LogTimes;
 import io.raftctl.storage.remote.ClusterLog;
 import io.raftctl.storage.remote.RunningLog;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Scan;
 import java.io.Closeable;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
 
 /** Reads a cluster's log for the dashboard, in the background, from whichever node has it. */
 final class ClusterLogReader implements LogReader, Closeable {
@@ -75,7 +79,9 @@ final class ClusterLogReader implements LogReader, Closeable {
             decoder.lookBackForMembers(new RunningLog(probe.client(), log.node()), PAST_BYTES);
             decoder.explainWith(LogCircumstances.ofRunning(
                     probe.client(),
-                    Objects.requireNonNullElse(prefix, new byte[0]),
+                    new byte[0],
+                    new TextFilter(prefix == null ? "" : new String(prefix, StandardCharsets.UTF_8))
+                            ::matches,
                     log.lastIndex(),
                     cluster.leaderNode() != null));
             return decoder;

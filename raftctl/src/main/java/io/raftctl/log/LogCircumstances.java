@@ -11,7 +11,6 @@ import io.raftctl.health.events.RemoteJournals;
 import io.raftctl.health.events.StoredJournals;
 import io.raftctl.storage.entries.Circumstances;
 import io.raftctl.storage.entries.EntryKind;
-import io.raftctl.storage.entries.LogEntry;
 import io.raftctl.storage.past.LeaseEnds;
 import io.raftd.client.ClusterClient;
 import io.raftd.names.EventType;
@@ -20,6 +19,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -52,16 +52,20 @@ public final class LogCircumstances implements Circumstances {
     }
 
     /**
-     * Explains the log of a running cluster, for a search with this prefix.
+     * Explains the log of a running cluster, for a search of the keys with a prefix that pass a
+     * test.
      *
-     * @param hasLeader false if a read of the history would only wait in vain
+     * @param hasLeader false if a read of the history would now wait in vain
      */
     public static Circumstances ofRunning(
-            ClusterClient client, byte[] prefix, long commitIndex, boolean hasLeader) {
+            ClusterClient client,
+            byte[] prefix,
+            Predicate<String> keys,
+            long commitIndex,
+            boolean hasLeader) {
+        LeaseEnds leases = new LeaseEnds(client, prefix, commitIndex).only(keys);
         return new LogCircumstances(
-                hasLeader ? new LeaseEnds(client, prefix, commitIndex) : UNKNOWN,
-                () -> events(client),
-                commitIndex);
+                hasLeader ? leases : leases.withoutLeader(), () -> events(client), commitIndex);
     }
 
     static Circumstances ofStopped(Path directory) {
@@ -84,21 +88,20 @@ public final class LogCircumstances implements Circumstances {
     }
 
     @Override
-    public @Nullable String causeOf(LogEntry entry) {
-        readFor(entry);
-        return causes.get(entry.term());
+    public @Nullable String causeOf(long term, long index) {
+        readFor(index);
+        return causes.get(term);
     }
 
     @Override
-    public @Nullable String callerOf(LogEntry entry, EntryKind kind) {
-        readFor(entry);
-        return callers.get(
-                new Place(entry.term(), kind == EntryKind.ELECTIONS ? 0 : entry.index()));
+    public @Nullable String callerOf(long term, long index, EntryKind kind) {
+        readFor(index);
+        return callers.get(new Place(term, kind == EntryKind.ELECTIONS ? 0 : index));
     }
 
-    private void readFor(LogEntry entry) {
-        if (entry.index() > readAfter) {
-            readAfter = Math.max(lastIndex, entry.index());
+    private void readFor(long index) {
+        if (index > readAfter) {
+            readAfter = Math.max(lastIndex, index);
             read(journals.get());
         }
     }

@@ -83,6 +83,7 @@ sealed class LogShowCommand extends Verb permits LogTailCommand {
     private @Nullable TypedTime until;
     private Circumstances circumstances = Circumstances.UNKNOWN;
     private boolean saidThatCallersLack;
+    private long unknownEndSaid;
 
     LogShowCommand() {
         this("""
@@ -228,6 +229,7 @@ sealed class LogShowCommand extends Verb permits LogTailCommand {
         circumstances = LogCircumstances.ofRunning(
                 probe.client(),
                 keyPrefix(),
+                _ -> true,
                 stats.getCommitIndex(),
                 !status.getLeader().isEmpty());
         Rows rows = new Rows(isFiltered() || folds() ? last.get() : null).of(node, stats);
@@ -244,7 +246,7 @@ sealed class LogShowCommand extends Verb permits LogTailCommand {
         globals().progress().giveWay();
         LogFailover failover = new LogFailover(globals(), probe, node);
         while (follow.isSet()) {
-            explainMissingCallers(rows);
+            explainGaps(rows);
             globals().pause(INTERVAL);
             if (source.namesNode()) {
                 printNews(probe, node, rows, status);
@@ -356,13 +358,7 @@ sealed class LogShowCommand extends Verb permits LogTailCommand {
 
     private void finish(Rows rows, long first, @Nullable String node, long oldest) {
         rows.listing.end();
-        explainMissingCallers(rows);
-        if (rows.decoder.lastUnknownEnd() > 0) {
-            globals()
-                    .warn("Leases have ended up to index " + rows.decoder.lastUnknownEnd()
-                            + ", and may have deleted such keys; only the history of a running"
-                            + " cluster tells");
-        }
+        explainGaps(rows);
         if (looksBack() && begin() < oldest && first <= oldest) {
             globals()
                     .say("The log of " + node + " begins at index " + oldest
@@ -370,8 +366,15 @@ sealed class LogShowCommand extends Verb permits LogTailCommand {
         }
     }
 
-    /** Explains writes without a caller, once. Older releases did not always record one. */
-    private void explainMissingCallers(Rows rows) {
+    /** Says once what the search may have missed. Older releases did not always record a caller. */
+    private void explainGaps(Rows rows) {
+        if (rows.decoder.lastUnknownEnd() > unknownEndSaid) {
+            unknownEndSaid = rows.decoder.lastUnknownEnd();
+            globals()
+                    .warn("Leases have ended up to index " + unknownEndSaid
+                            + ", and may have deleted such keys; only the history"
+                            + " of a running cluster tells");
+        }
         if (rows.lacksCaller && !by.get().isEmpty() && !saidThatCallersLack) {
             saidThatCallersLack = true;
             globals().say("Some entries name no caller, so --by finds them only by their session");

@@ -32,5 +32,17 @@ class WhatHappenedIT {
                         .containsPattern("127[.\\d]+ +n3 is removed")
                         .containsPattern("127[.\\d]+ +term \\d+ begins: n2 .*; n1 handed over")
                         .containsPattern("127[.\\d]+ +n1 is removed"));
+        assertThat(cluster.inside("log", "show", "--type", "members", "--from", "" + lastIndex())
+                        .out())
+                .containsPattern("127[.\\d]+ +n1 is removed");
+    }
+
+    private long lastIndex() {
+        return cluster.look("log", "show", "--type", "members", "--last", "1")
+                .getAsJsonArray("entries")
+                .get(0)
+                .getAsJsonObject()
+                .get("index")
+                .getAsLong();
     }
 }

@@ -27,7 +27,7 @@ class BackupCronJobIT {
             machine.run(PageScript.of("kubernetes.md", "Back up every night"));
             String volume =
                     machine.run("kubectl get pvc raftd-backups -o jsonpath='{.metadata.uid}'");
-            String backups = "volumes/" + volume + "/raftd/";
+            String backups = "volumes/" + volume + "/backups/";
             assertThat(machine.run("gzip -t %1$s*.gz; raftctl kv get greeting --snapshot %1$s -q"
                             .formatted(backups)))
                     .isEqualTo("saved");

@@ -71,6 +71,18 @@ class LogStoryScenarioTest {
     }
 
     @Test
+    void historyThatBeginsInsideAnEntryCountsAsUnknown() {
+        for (int i = 0; i < 3; i++) {
+            succeed("kv put short" + i + " 1 --ttl 1s");
+        }
+        world.run(5 * SECOND);
+        succeed("kv compact --yes " + (Long.parseLong(succeed("kv put later 1")) - 1));
+        world.run(5 * SECOND);
+        assertThat(cli.run("log", "show", "--prefix", "short0").err())
+                .contains("may have deleted such keys");
+    }
+
+    @Test
     void searchSaysThatTheHistoryNoLongerTellsWhatHasExpired() {
         succeed("kv put app/short 1 --ttl 1s");
         world.run(5 * SECOND);

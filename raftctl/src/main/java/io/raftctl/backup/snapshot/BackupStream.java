@@ -83,6 +83,11 @@ final class BackupStream extends OutputStream {
         }
     }
 
+    /** Returns how many bytes a finished backup of this size has taken. */
+    long stored(long bytes) {
+        return packer == null ? bytes : packer.written();
+    }
+
     /** Frees the compressor's memory, and writes nothing. */
     @Override
     public void close() {
@@ -93,9 +98,16 @@ final class BackupStream extends OutputStream {
 
     /** Compresses at the lowest level, so that a large backup does not take much longer. */
     private static final class FastGzip extends GZIPOutputStream {
+        /** The header and the trailer of gzip. */
+        private static final int FRAME_BYTES = 18;
+
         FastGzip(OutputStream target) throws IOException {
             super(target, Gzip.BUFFER_BYTES);
             def.setLevel(Deflater.BEST_SPEED);
+        }
+
+        long written() {
+            return def.getBytesWritten() + FRAME_BYTES;
         }
 
         void release() {

@@ -167,7 +167,7 @@ final class CurrentBackup {
         try (out) {
             Contents contents = download(snapshots, taken, write);
             out.finish();
-            return contents;
+            return contents.storedIn(out.stored(contents.fileBytes()));
         } catch (Failure e) {
             if (!streaming) {
                 throw e;

@@ -145,8 +145,7 @@ record PastBackup(
 
     private void write(Replay replay) {
         if (target == null) {
-            Replay.Written written = writeTo(replay, BackupStream.to(globals.output(), compress));
-            globals.say("Saved to stdout: " + Phrases.size(written.bytes()) + asOf(written));
+            writeTo(replay, BackupStream.to(globals.output(), compress));
             return;
         }
         try (AtomicFile out = OutputFiles.create(target)) {
@@ -174,6 +173,10 @@ record PastBackup(
                 meter.accept(part.length);
             });
             out.finish();
+            if (target == null) {
+                globals.say("Saved to stdout: " + Phrases.size(out.stored(written.bytes()))
+                        + asOf(written));
+            }
             return written;
         }
     }

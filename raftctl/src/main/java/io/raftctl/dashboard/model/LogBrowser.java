@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * searching are the same work: the browser extends one stretch of the log, a request at a time,
  * until it has enough rows on both sides of the selection. What is far away is dropped again.
  *
- * <p>It reads nothing while the operator only follows the newest entries, which every poll has.
+ * <p>Every poll has the newest entries, but without their callers, causes and expired keys. So it
+ * reads those too while the operator follows them, and skips ahead if it falls behind.
  */
 public final class LogBrowser {
     /** How many rows are kept ready on each side of the selection. */
@@ -129,14 +130,20 @@ public final class LogBrowser {
         if (reader == null || committed == 0) {
             return;
         }
-        if (sought == null && selected == null && search.isEmpty()) {
+        if (followsAll() && stretch != null && committed - stretch.to() > MARGIN) {
             restart();
-        } else if (pending == null && !stopped) {
+        }
+        if (pending == null && !stopped) {
             pending = sought != null ? new Locate(sought) : nextScan();
             if (pending != null) {
                 reader.ask(pending, cluster);
             }
         }
+    }
+
+    /** Returns whether the operator follows the newest entries, without a search. */
+    public boolean followsAll() {
+        return sought == null && selected == null && search.isEmpty();
     }
 
     /** Takes turns between the two ends, so that a busy cluster cannot hold up a search. */
@@ -253,6 +260,6 @@ public final class LogBrowser {
 
     /** Returns what has been read, or null if the rows are only those of the polls. */
     public @Nullable LogStretch stretch() {
-        return stretch;
+        return followsAll() && stretch != null && stretch.length() == 0 ? null : stretch;
     }
 }

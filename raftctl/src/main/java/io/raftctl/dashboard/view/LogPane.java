@@ -123,7 +123,7 @@ public final class LogPane extends Pane<LogComparisonRow> {
     /** The last row is not the newest entry while the rows after it are being read. */
     @Override
     boolean showsEnd() {
-        return browser.stretch() == null || browser.hasEnd();
+        return browser.followsAll() || browser.stretch() == null || browser.hasEnd();
     }
 
     @Override

@@ -8,26 +8,34 @@ import io.raftctl.storage.DamageException;
 import io.raftctl.storage.entries.LogDecoder;
 import io.raftctl.storage.entries.NodeLog;
 import io.raftctl.storage.remote.ClusterLog;
-import java.io.Closeable;
+import io.raftd.client.ClusterClient;
+import io.raftd.protocol.ErrorCode;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Looks up when and by whom log entries were written, which the history does not record. */
-final class EntryStamps implements Closeable {
+final class EntryStamps {
     /** A read covers the following entries too, so a busy key needs no request for each change. */
     private static final int PAGE_BYTES = 32 << 10;
+
+    /** A node that hangs must not delay the list for long. The leader is connected already. */
+    private static final Duration STATUS_TIMEOUT = Duration.ofMillis(500);
 
     record Stamp(long timeMs, @Nullable String by) {}
 
     private final Globals globals;
 
     private final Map<Long, Stamp> page = new HashMap<>();
-    private @Nullable ClusterProbe probe;
+    private final ClusterClient client;
     private @Nullable NodeLog log;
     private boolean failed;
 
-    EntryStamps(Globals globals) {
+    /** The client stays open. */
+    EntryStamps(Globals globals, ClusterClient client) {
+        this.client = client;
         this.globals = globals;
     }
 
@@ -48,9 +56,14 @@ final class EntryStamps implements Closeable {
 
     private void read(long index) {
         if (log == null) {
-            probe = new ClusterProbe(globals);
-            log = new ClusterLog(
-                    globals, probe, ClusterLog.nodes(probe.view(Inquiry.STATUS.quick())));
+            ClusterProbe probe =
+                    new ClusterProbe(globals.machine(), client, Globals.REQUEST_TIMEOUT);
+            List<String> nodes =
+                    ClusterLog.nodes(probe.view(Inquiry.STATUS.quick().within(STATUS_TIMEOUT)));
+            if (nodes.isEmpty()) {
+                throw new Failure(ErrorCode.UNREACHABLE, "no node has answered in time");
+            }
+            log = new ClusterLog(globals, probe, nodes);
         }
         page.clear();
         if (log.firstIndex() <= index && index <= log.lastIndex()) {
@@ -59,13 +72,6 @@ final class EntryStamps implements Closeable {
                     PAGE_BYTES,
                     new LogDecoder(null),
                     entry -> page.put(entry.index(), new Stamp(entry.timeMs(), entry.by())));
-        }
-    }
-
-    @Override
-    public void close() {
-        if (probe != null) {
-            probe.close();
         }
     }
 }

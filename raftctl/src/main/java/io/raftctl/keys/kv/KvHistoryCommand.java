@@ -57,9 +57,8 @@ final class KvHistoryCommand extends Verb {
 
     @Override
     protected void run() {
-        try (ClusterClient client = globals().clients().forBulk();
-                EntryStamps stamps = new EntryStamps(globals())) {
-            list(new KvRequests(globals(), client), stamps, key.get());
+        try (ClusterClient client = globals().clients().forBulk()) {
+            list(new KvRequests(globals(), client), new EntryStamps(globals(), client), key.get());
         }
     }
 

@@ -22,12 +22,12 @@ public interface Circumstances {
     }
 
     /** Returns why the leader changed before an entry that begins a term. */
-    default @Nullable String causeOf(LogEntry entry) {
+    default @Nullable String causeOf(long term, long index) {
         return null;
     }
 
     /** Returns who asked for a change of members, a forced installation or a new leader. */
-    default @Nullable String callerOf(LogEntry entry, EntryKind kind) {
+    default @Nullable String callerOf(long term, long index, EntryKind kind) {
         return null;
     }
 }

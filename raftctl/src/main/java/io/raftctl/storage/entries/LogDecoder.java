@@ -34,7 +34,8 @@ public final class LogDecoder {
     private final @Nullable WrittenKeys keys;
     private final Map<Long, Optional<String>> leaders = new HashMap<>();
     private @Nullable Configuration configuration;
-    private @Nullable String configuredBy;
+    private long configurationTerm;
+    private long configurationIndex;
     private int lastCrc;
 
     /** The configuration is to be searched before this index. It is 0 once one was seen. */
@@ -127,16 +128,17 @@ public final class LogDecoder {
     }
 
     private LogEntry explained(Entry entry, EntryKind kind) {
-        LogEntry plain = LogEntry.of(entry, leader(entry), configuration);
-        String caller = circumstances.callerOf(plain, kind);
-        if (entry.type() == EntryType.CONFIGURATION) {
-            // The leader leaves a joint configuration by itself, for whoever has asked for that
-            // one.
-            caller = configuration != null && configuration.isJoint() ? configuredBy : caller;
-            configuredBy = caller;
-        }
-        return plain.with(
-                caller, kind == EntryKind.ELECTIONS ? circumstances.causeOf(plain) : null);
+        // The leader leaves a joint configuration by itself, for whoever has asked for that one.
+        boolean completes = entry.type() == EntryType.CONFIGURATION
+                && configuration != null
+                && configuration.isJoint();
+        String caller = completes
+                ? circumstances.callerOf(configurationTerm, configurationIndex, kind)
+                : circumstances.callerOf(entry.term(), entry.index(), kind);
+        String cause = kind == EntryKind.ELECTIONS
+                ? circumstances.causeOf(entry.term(), entry.index())
+                : null;
+        return LogEntry.of(entry, leader(entry), configuration).with(caller, cause);
     }
 
     private void acceptWrite(Entry entry, Consumer<LogEntry> to) {
@@ -159,6 +161,8 @@ public final class LogDecoder {
     }
 
     private void configure(Entry entry) {
+        configurationTerm = entry.term();
+        configurationIndex = entry.index();
         seenFrom = 0;
         try {
             configuration = ConfigurationCodec.decode(entry.payload());
@@ -198,6 +202,7 @@ public final class LogDecoder {
         searchBackTo(base == null ? 1 : base.index() + 1);
         if (base != null && seenFrom > 0 && seenFrom <= base.index() + 1) {
             configuration = base.configuration();
+            configurationTerm = 0;
             seenFrom = 0;
         }
     }

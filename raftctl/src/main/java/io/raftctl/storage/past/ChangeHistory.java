@@ -123,7 +123,8 @@ public final class ChangeHistory {
         boolean whole = oldest != null
                 && oldest.getOldest() <= 1
                 && (first > 0 || oldest.getChangesCount() == 0);
-        return whole ? 1 : first == 0 ? Long.MAX_VALUE : first;
+        // The oldest change may be only the last one of its entry.
+        return whole ? 1 : first == 0 ? Long.MAX_VALUE : first + 1;
     }
 
     /** Reads the next page for {@link LeaseEnds}, or returns null if the history has dropped it. */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ public final class LeaseEnds implements Circumstances {
     private final ChangeHistory history;
     private final KeyRange keys;
     private final long committed;
+    private Predicate<String> wanted = _ -> true;
 
     /** The deletions of the entries from {@link #from} to {@link #to}, and some later ones. */
     private final NavigableMap<Long, Deleted> deletions = new TreeMap<>();
@@ -49,6 +51,18 @@ public final class LeaseEnds implements Circumstances {
         history = new ChangeHistory(client);
         keys = KeyRange.prefix(prefix);
         this.committed = committed;
+    }
+
+    /** Gives up on the entries that are committed now, because a read would wait for a leader. */
+    public LeaseEnds withoutLeader() {
+        knownFrom = committed + 1;
+        return this;
+    }
+
+    /** Finds only those of the keys that pass a test. */
+    public LeaseEnds only(Predicate<String> test) {
+        wanted = test;
+        return this;
     }
 
     @Override
@@ -101,6 +115,9 @@ public final class LeaseEnds implements Circumstances {
     }
 
     private void add(long index, String key) {
+        if (!wanted.test(key)) {
+            return;
+        }
         Deleted before = deletions.getOrDefault(index, Deleted.NONE);
         List<String> first = new ArrayList<>(before.first());
         if (first.size() < NAMED) {

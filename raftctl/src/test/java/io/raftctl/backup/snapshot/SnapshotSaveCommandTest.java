@@ -14,6 +14,7 @@ import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
 import io.raftd.storage.snapshot.SnapshotReader;
 import io.raftd.storage.snapshot.SnapshotWriter;
+import io.raftd.text.Phrases;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -71,6 +72,13 @@ class SnapshotSaveCommandTest {
 
     private void assertNothingIsLeft() {
         assertThat(dir).isEmptyDirectory();
+    }
+
+    @Test
+    void compressedStreamReportsItsOwnSize() {
+        Result result = cluster.cli().run("snapshot", "save", "-", "--compress");
+        assertThat(result.err())
+                .contains("Saved to stdout: " + Phrases.size(result.bytes().length) + ",");
     }
 
     @Test

@@ -49,10 +49,12 @@ class LogViewTest {
     }
 
     @Test
-    void followingReadsNothing() {
+    void followingNeverWaitsForItsReadsAndSkipsWhatHasScrolledBy() {
         screen.on(log.poll(LAST + 5000));
         assertThat(selected()).contains("put key-105000 ");
-        assertThat(log.requests).isZero();
+        log.answerAll(screen);
+        assertThat(selected()).contains("put key-105000 ");
+        assertThat(log.requests).isBetween(1, 3);
     }
 
     @Test
