@@ -908,7 +908,7 @@ function __raftctl_options
         case 'doctor'
             printf '%s\t%s\n' --max-lag 'maximum lag of a healthy voter, in log entries'
         case 'dashboard'
-            printf '%s\t%s\n' --readonly 'disable the keys that change the cluster'
+            printf '%s\t%s\n' --readonly 'refuse the keys and commands that change something'
             printf '%s\t%s\n' --interval 'time between polls, 100ms to 1m'
             printf '%s\t%s\n' --refresh 'time between polls, 100ms to 1m'
             printf '%s\t%s\n' --ascii 'draw only ASCII characters'

@@ -101,6 +101,18 @@ public final class Globals {
         return pinned;
     }
 
+    /** Returns these options for work that has other streams. */
+    public Globals withConsole(Console other) {
+        return nested(other, "", null);
+    }
+
+    /** Returns these options, with the cluster and the credentials of a context. */
+    public Globals inContext(String name) {
+        Globals other = nested(console, "", null, "--context", name);
+        other.connection.contexts().choose(name);
+        return other;
+    }
+
     /**
      * Returns the options for a nested command line, such as a line in the shell. The new options
      * default to the values in this object.
@@ -115,7 +127,10 @@ public final class Globals {
         Globals line = new Globals(
                 lineConsole, runner, new Invocation(invocation, lineOrigin, listener, words));
         line.connection.inherit(connection, words);
-        line.confirmation.inherit(confirmation);
+        if (listener == null) {
+            // The --yes of a dashboard answers none of the questions that come up in it.
+            line.confirmation.inherit(confirmation);
+        }
         line.interruptNotice = interruptNotice;
         line.format.inherit(format.get());
         line.timeout.inherit(timeout.get());
@@ -210,6 +225,9 @@ public final class Globals {
 
     /** Returns whether to use colours on a stream, such as {@code STDOUT}. */
     public boolean colors(String stream) {
+        if (invocation.listener() != null) {
+            return false;
+        }
         return switch (variables.or(color.get(), "COLOR", OptionValues::color, Color.AUTO)) {
             case ALWAYS -> true;
             case NEVER -> false;
@@ -276,9 +294,9 @@ public final class Globals {
     public ProgressReporter progress() {
         if (progress == null) {
             boolean terminal = console.isTerminal("STDERR");
-            // A listener shows the output only afterwards, when the progress would be clutter.
+            Invocation.Listener listener = invocation.listener();
             boolean silent = quiet.isSet()
-                    || invocation.listener() != null
+                    || listener != null && !listener.showsProgress()
                     || !terminal && format().isJson();
             progress = new ProgressReporter(machine(), console.err(), terminal, silent);
             if (terminal) {

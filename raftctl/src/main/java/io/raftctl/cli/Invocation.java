@@ -8,6 +8,18 @@ import org.jspecify.annotations.Nullable;
 public final class Invocation {
     /** Receives the results of a command line as values, for a verb that shows them its own way. */
     public interface Listener {
+        /**
+         * Called before the verb runs. Throws a {@link Failure} to refuse it.
+         *
+         * @param changes whether the verb's {@link Effect}, or a user's command, may change
+         *     anything
+         * @param needsTerminal see {@link Verb#needsTerminal}
+         */
+        void starting(boolean changes, boolean needsTerminal);
+
+        /** Returns whether the user sees the output as it comes, so that progress is of use. */
+        boolean showsProgress();
+
         /** Called for each page of text, which also goes to standard output. */
         void printed(TextPage page);
 

@@ -73,6 +73,14 @@ public abstract class Verb {
         return List.of();
     }
 
+    /**
+     * Returns whether the verb, with its present arguments, uses the terminal other than through
+     * its {@link Console}. A user's command does, because it inherits the streams of the process.
+     */
+    protected boolean needsTerminal() {
+        return !userCommand().isEmpty();
+    }
+
     /** Returns what the user has probably meant by too many arguments, or nothing. */
     protected List<Step> insteadOf(List<String> arguments) {
         return List.of();
@@ -157,7 +165,12 @@ public abstract class Verb {
     /** Checks the arguments as the effect demands, runs the verb, and returns its exit code. */
     final int execute() throws IOException {
         // A user's command may change any of the keys that it is told about.
-        if (effect.changes() || !userCommand().isEmpty()) {
+        boolean changes = effect.changes() || !userCommand().isEmpty();
+        Invocation.Listener listener = globals().invocation().listener();
+        if (listener != null) {
+            listener.starting(changes, needsTerminal());
+        }
+        if (changes) {
             syntax.checkGuards();
         }
         try {

@@ -8,7 +8,6 @@ import io.raftctl.cli.Option;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
-import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.cli.output.Text;
 import io.raftctl.cluster.diagnosis.Assessment;
 import io.raftctl.cluster.view.Past;
@@ -40,7 +39,7 @@ public final class DashboardCommand extends Verb {
     private static final String STREAM = "-";
 
     private final Flag readonly =
-            syntax.flag("--readonly", "disable the keys that change the cluster");
+            syntax.flag("--readonly", "refuse the keys and commands that change something");
     private final Value<Duration> refresh = SharedOptions.interval(
                     syntax, "--refresh", "time between polls, 100ms to 1m (default 1s)")
             .orElse(Duration.ofSeconds(1));
@@ -71,8 +70,10 @@ public final class DashboardCommand extends Verb {
                 In the Log view, / searches
                 the whole log. Seven keys change the cluster: T transfers leadership, S takes a
                 snapshot, I installs one, A adds a member, R removes one, X replaces one, and U
-                undoes a write. Before each change, the dashboard shows the expected effect and asks
-                for confirmation.
+                undoes a write. Before each change, the dashboard shows the expected effect and asks for confirmation.
+                The key : opens a command line like that of raftctl shell, for any other command.
+                There, 'context NAME' switches to another cluster. B starts a command that saves a
+                backup.
 
                 A node counts as unreachable if it does not answer within --timeout (default 2s).
 
@@ -90,6 +91,11 @@ public final class DashboardCommand extends Verb {
     @Override
     protected boolean waitsLong() {
         return true;
+    }
+
+    @Override
+    protected boolean needsTerminal() {
+        return !once.isSet();
     }
 
     @Override
@@ -149,16 +155,14 @@ public final class DashboardCommand extends Verb {
     }
 
     private DashboardRunner runner(@Nullable Playback playback, long refreshMs) {
-        ClusterContext context = playback == null ? globals().connection().context() : null;
+
         DashboardOptions options = new DashboardOptions(
                 readonly.isSet() || playback != null,
                 ascii.isSet() || !terminal().isUtf8(),
                 globals().colors("STDOUT"),
                 playback,
                 refreshMs,
-                context == null || context.name() == null
-                        ? null
-                        : new DashboardOptions.Context(context.name(), context.production()));
+                playback == null ? DashboardRunner.context(globals()) : null);
         return new DashboardRunner(globals(), options, view.get());
     }
 

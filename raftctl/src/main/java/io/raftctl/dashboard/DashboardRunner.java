@@ -3,11 +3,10 @@ package io.raftctl.dashboard;
 import io.raftctl.cli.Console;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.dashboard.model.ActionRunner;
 import io.raftctl.dashboard.model.DashboardOptions;
-import io.raftctl.dashboard.model.KeyReader;
-import io.raftctl.dashboard.model.LogReader;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.terminal.DashboardTerminal;
@@ -16,6 +15,7 @@ import io.raftctl.dashboard.terminal.UiEventQueue;
 import io.raftctl.dashboard.ui.Dashboard;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -37,25 +37,95 @@ final class DashboardRunner {
         this.view = view;
     }
 
+    /** Returns the name of the context that applies, or null. */
+    static DashboardOptions.@Nullable Context context(Globals globals) {
+        ClusterContext context = globals.connection().context();
+        return context == null || context.name() == null
+                ? null
+                : new DashboardOptions.Context(context.name(), context.production());
+    }
+
+    /** The dashboard of one cluster or recording, with all that works for it in the background. */
+    private final class Session implements Closeable {
+        private final PollSource polls;
+        private final VerbActionRunner actions;
+        private final @Nullable ClusterKeyReader keys;
+        private final @Nullable ClusterLogReader log;
+        private final @Nullable VerbShell shell;
+        private final Dashboard dashboard;
+
+        Session(Globals cluster, PollSource polls, UiEventQueue queue) {
+            this.polls = polls;
+            boolean live = !options.replayed();
+            actions = new VerbActionRunner(cluster, queue, ACTION_TIMEOUT);
+            keys = live ? new ClusterKeyReader(cluster, queue) : null;
+            log = live ? new ClusterLogReader(cluster, queue) : null;
+            shell = live
+                    ? new VerbShell(cluster, queue, options.readonly(), this::checkLeaving)
+                    : null;
+            dashboard = new Dashboard(
+                    live ? options.in(context(cluster)) : options,
+                    options.readonly() ? new ReportsOnly(actions) : actions,
+                    keys,
+                    log,
+                    shell);
+        }
+
+        private void checkLeaving() {
+            if (polls.isRecorded()) {
+                throw new Failure(ErrorCode.REFUSED, "a recording stays with its cluster")
+                        .withNext("start another dashboard with --context");
+            }
+            if (actions.isChanging()) {
+                throw new Failure(ErrorCode.REFUSED, "a change is still in progress")
+                        .withNext("wait until it has ended");
+            }
+        }
+
+        @Override
+        public void close() {
+            try (actions;
+                    keys;
+                    log;
+                    shell) {
+                polls.close();
+            }
+        }
+    }
+
     /** Runs the dashboard on the terminal until the operator quits, and returns the exit code. */
     int live(PollSource source, boolean mouse) {
         Console console = globals.console();
         UiEventQueue queue = new UiEventQueue();
-        try (VerbActionRunner actions = new VerbActionRunner(globals, queue, ACTION_TIMEOUT);
-                ClusterKeyReader keys = keys(queue);
-                ClusterLogReader log =
-                        options.replayed() ? null : new ClusterLogReader(globals, queue);
-                PollSource polls = source;
-                DashboardTerminal terminal =
-                        DashboardTerminal.open(console.in(), console.out(), queue)) {
-            Dashboard dashboard =
-                    dashboard(options.readonly() ? new ReportsOnly(actions) : actions, keys, log);
-            if (!mouse) {
-                dashboard.toggleMouse();
+        Session session = new Session(globals, source, queue);
+        try (DashboardTerminal terminal =
+                DashboardTerminal.open(console.in(), console.out(), queue)) {
+            int shown = view.index();
+            boolean usesMouse = mouse;
+            DashboardTerminal.ExitReason end;
+            while (true) {
+                session.dashboard.show(shown);
+                if (!usesMouse) {
+                    session.dashboard.toggleMouse();
+                }
+                session.polls.start(queue);
+                end = terminal.run(
+                        session.dashboard,
+                        session.polls::nowMs,
+                        Math.min(TICK_MS, options.refreshMs()));
+                Globals next = session.shell == null ? null : session.shell.nextCluster();
+                if (next == null || end != DashboardTerminal.ExitReason.QUIT) {
+                    break;
+                }
+                shown = session.dashboard.view();
+                usesMouse = session.dashboard.usesMouse();
+                session.close();
+                queue.keepOnlyKeys();
+                session = new Session(
+                        next,
+                        new Poller(next, Duration.ofMillis(options.refreshMs()), null),
+                        queue);
             }
-            polls.start(queue);
-            DashboardTerminal.ExitReason end =
-                    terminal.run(dashboard, polls::nowMs, Math.min(TICK_MS, options.refreshMs()));
             return switch (end) {
                 case QUIT -> 0;
                 case INTERRUPTED -> ErrorCode.INTERRUPTED.exit();
@@ -69,14 +139,20 @@ final class DashboardRunner {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new Failure(ErrorCode.INTERRUPTED, "interrupted");
+        } finally {
+            // The terminal is restored by now, so the last words of a running change stay visible.
+            session.close();
         }
     }
 
     /** Feeds the poll results to a new dashboard and prints its screen to standard output. */
     void printOnce(Stream<Poll> polls, int columns, int rows) {
         UiEventQueue answers = new UiEventQueue();
-        try (ClusterKeyReader keys = view == StartView.KEYS ? keys(answers) : null) {
-            Dashboard dashboard = dashboard(new NoActions(), keys, null);
+        try (ClusterKeyReader keys = view == StartView.KEYS && !options.replayed()
+                ? new ClusterKeyReader(globals, answers)
+                : null) {
+            Dashboard dashboard = new Dashboard(options, new NoActions(), keys, null);
+            dashboard.show(view.index());
             polls.forEach(each -> dashboard.on(new UiEvent.Polled(each)));
             if (keys != null) {
                 answers.next(ACTION_TIMEOUT.toMillis()).forEach(dashboard::on);
@@ -87,17 +163,6 @@ final class DashboardRunner {
             Thread.currentThread().interrupt();
             throw new Failure(ErrorCode.INTERRUPTED, "interrupted");
         }
-    }
-
-    private @Nullable ClusterKeyReader keys(UiEventQueue answers) {
-        return options.replayed() ? null : new ClusterKeyReader(globals, answers);
-    }
-
-    private Dashboard dashboard(
-            ActionRunner actions, @Nullable KeyReader keys, @Nullable LogReader log) {
-        Dashboard dashboard = new Dashboard(options, actions, keys, log);
-        dashboard.show(view.index());
-        return dashboard;
     }
 
     /**

@@ -22,6 +22,11 @@ abstract class PollSource implements Closeable {
     /** Puts polls into the queue until none is left or the source is closed. */
     abstract void produce(UiEventQueue queue) throws InterruptedException;
 
+    /** Returns whether the polls are being written to a recording. */
+    boolean isRecorded() {
+        return false;
+    }
+
     /** Starts the background thread. */
     final void start(UiEventQueue queue) {
         thread = new Thread(() -> run(queue), "poller");

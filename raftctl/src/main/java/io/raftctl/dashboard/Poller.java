@@ -25,6 +25,11 @@ final class Poller extends PollSource {
     }
 
     @Override
+    boolean isRecorded() {
+        return recorder != null;
+    }
+
+    @Override
     long nowMs() {
         return System.currentTimeMillis();
     }

@@ -1,29 +1,19 @@
 package io.raftctl.dashboard;
 
-import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Console;
-import io.raftctl.cli.Failure;
-import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
-import io.raftctl.cli.Invocation;
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.VerbThread;
-import io.raftctl.cli.output.TextPage;
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.dashboard.model.ActionRunner;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.terminal.UiEventQueue;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
-import io.raftd.text.TerminalText;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -44,17 +34,11 @@ final class VerbActionRunner implements ActionRunner, Closeable {
     /** The second thread lets {@code doctor} run during a long change. */
     private static final int THREADS = 2;
 
-    /** How long to wait for an interrupted command to exit. */
-    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
-
-    /** How often a command that follows is checked for more output, in ms. */
-    private static final long FOLLOW_MS = 200;
-
-    /** How much of the output of a command that follows is kept. */
-    private static final int FOLLOWED_BYTES = 256 << 10;
-
     /** The results of the command that follows, or null if none is wanted. */
-    private volatile @Nullable Results followed;
+    private volatile @Nullable VerbRun followed;
+
+    /** The thread of the latest change, or null. */
+    private volatile @Nullable VerbThread change;
 
     /** The options of the latest plan, so that its change goes to no other cluster. */
     private Globals planner;
@@ -109,8 +93,15 @@ final class VerbActionRunner implements ActionRunner, Closeable {
         followed = null;
     }
 
+    /** Returns whether a change that the operator has confirmed is still running. */
+    boolean isChanging() {
+        VerbThread verb = change;
+        return verb != null && verb.isAlive();
+    }
+
     private void submit(Globals parent, Action action, boolean planned) {
-        Results results = new Results();
+        VerbRun results = new VerbRun(
+                action instanceof Action.Messages ? VerbRun.FOLLOWED_BYTES : Integer.MAX_VALUE);
         if (lastsWhileWanted(action, planned)) {
             followed = results;
         }
@@ -134,121 +125,49 @@ final class VerbActionRunner implements ActionRunner, Closeable {
         return action instanceof Action.Messages || action instanceof Action.Undo && planned;
     }
 
-    private void run(Globals parent, Action action, boolean planned, Results results) {
+    private void run(Globals parent, Action action, boolean planned, VerbRun results) {
         String[] words = words(action, planned).toArray(String[]::new);
-        VerbThread verb = new VerbThread(() -> run(parent, results, words));
+        Console console = results.console(globals, InputStream.nullInputStream(), Map.of());
+        VerbThread verb =
+                new VerbThread(() -> globals.runner().runObserved(parent, console, results, words));
+        if (!planned) {
+            change = verb;
+        }
         verb.start();
         try {
             if (lastsWhileWanted(action, planned) && follow(action, verb, results)) {
-                abort(verb);
+                VerbRun.abort(verb);
                 return;
             }
             // An undo takes longer the older its entry is, and gives up by itself if it stalls.
             verb.join(action instanceof Action.Undo ? 0 : timeout.toMillis());
             if (verb.isAlive()) {
                 verb.interrupt();
-                verb.join(EXIT_TIMEOUT.toMillis());
+                verb.join(VerbRun.EXIT_TIMEOUT.toMillis());
             }
             int exit = verb.isAlive() ? ErrorCode.UNKNOWN_OUTCOME.exit() : verb.exit();
             answers.put(new UiEvent.Answered(results.answer(action, planned, exit)));
         } catch (InterruptedException leaving) {
-            abort(verb);
+            VerbRun.abort(verb);
             if (!planned) {
-                results.transcript().forEach(globals::say);
+                results.output.lines().forEach(globals::say);
+                results.error().forEach(globals::say);
             }
         }
     }
 
     /** Passes on messages as they come. Returns false if the command ends while it is wanted. */
-    private boolean follow(Action action, VerbThread verb, Results results)
+    private boolean follow(Action action, VerbThread verb, VerbRun results)
             throws InterruptedException {
-        for (int shown = 0; followed == results && verb.isAlive(); verb.join(FOLLOW_MS)) {
-            if (action instanceof Action.Messages && results.output.size() != shown) {
-                shown = results.keepEnd();
+        for (long shown = 0;
+                results.equals(followed) && verb.isAlive();
+                verb.join(VerbRun.FOLLOW_MS)) {
+            if (action instanceof Action.Messages && results.output.written() != shown) {
+                shown = results.output.written();
                 answers.put(new UiEvent.Answered(results.answer(action, true, 0)));
             }
         }
-        return followed != results;
-    }
-
-    /** Interrupts a command and waits for it. */
-    private void abort(VerbThread verb) {
-        verb.interrupt();
-        try {
-            verb.join(EXIT_TIMEOUT.toMillis());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private int run(Globals parent, Results results, String... words) {
-        Map<String, String> environment = new HashMap<>(globals.console().environment());
-        environment.keySet().removeIf(name -> name.matches("RAFTCTL_(STDIN|STDOUT|STDERR)_TTY"));
-        Console console = new Console(
-                new ByteArrayInputStream(new byte[0]),
-                results.output,
-                new PrintStream(results.output, true, StandardCharsets.UTF_8),
-                environment);
-        return globals.runner().runObserved(parent, console, results, words);
-    }
-
-    /** Collects what a command prints and reports on its own thread. */
-    private static final class Results implements Invocation.Listener {
-        private final ByteArrayOutputStream output = new ByteArrayOutputStream();
-        private List<TextPage.Line> page = List.of();
-        private @Nullable String question;
-        private @Nullable Failure failure;
-
-        @Override
-        public synchronized void printed(TextPage printed) {
-            page = printed.lines();
-        }
-
-        @Override
-        public synchronized void planned(ChangePlan plan) {
-            question = plan.question();
-        }
-
-        @Override
-        public synchronized void failed(Failure reported) {
-            failure = reported;
-        }
-
-        synchronized Answer answer(Action action, boolean planned, int exit) {
-            Problem problem = failure == null
-                    ? null
-                    : new Problem(
-                            TerminalText.escape(failure.reason()),
-                            failure.reword(GeneralSteps.RUN_AGAIN, "try again").explanation());
-            return new Answer(action, planned, exit, lines(), page, question, problem);
-        }
-
-        /** Drops the oldest lines of a long output, and returns the size of the rest. */
-        int keepEnd() {
-            synchronized (output) {
-                byte[] all = output.toByteArray();
-                int from = Math.max(0, all.length - FOLLOWED_BYTES);
-                while (from > 0 && from < all.length && all[from - 1] != '\n') {
-                    from++;
-                }
-                output.reset();
-                output.write(all, from, all.length - from);
-                return output.size();
-            }
-        }
-
-        /** Returns the output and the error, as a terminal would show them. */
-        synchronized List<String> transcript() {
-            List<String> all = new ArrayList<>(lines());
-            if (failure != null) {
-                all.addAll(failure.text().lines().toList());
-            }
-            return all;
-        }
-
-        private List<String> lines() {
-            return output.toString(StandardCharsets.UTF_8).lines().toList();
-        }
+        return !results.equals(followed);
     }
 
     /** Returns the raftctl arguments for an action. */
@@ -320,8 +239,8 @@ final class VerbActionRunner implements ActionRunner, Closeable {
     public void close() {
         executor.shutdownNow();
         try {
-            boolean ended =
-                    executor.awaitTermination(2 * EXIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            boolean ended = executor.awaitTermination(
+                    2 * VerbRun.EXIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             if (!ended) {
                 Step status = SuggestedCommands.of(globals).address(Step.run("status"));
                 globals.say("The change may still happen; check with " + status);

@@ -20,6 +20,9 @@
  * <p>Keys and older log entries are no part of a poll, and so of no recording. The screens ask a
  * {@code KeyReader} or a {@code LogReader} for them, and the answers come back as events.
  *
+ * <p>A {@code VerbActionRunner} runs the commands behind the dialogs, and a {@code VerbShell} those
+ * that the operator types. Both collect what a command prints in a {@code VerbRun}.
+ *
  * <p>Each subpackage depends only on the subpackages after it in this list: {@code terminal},
  * {@code ui}, {@code popup}, {@code view}, {@code canvas}, {@code model}.
  */

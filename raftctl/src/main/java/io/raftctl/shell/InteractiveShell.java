@@ -3,20 +3,15 @@ package io.raftctl.shell;
 import io.raftctl.cli.Console;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.SystemTerminal;
-import io.raftctl.cli.TypedPasswords;
 import io.raftctl.cli.VerbThread;
-import io.raftd.files.FileProblem;
-import io.raftd.files.TextFile;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Step;
-import java.io.ByteArrayInputStream;
 import java.io.IOError;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -49,8 +44,7 @@ final class InteractiveShell {
     private final Terminal terminal;
     private final LineReaderImpl reader;
     private final LineReader answerReader;
-    private @Nullable HistoryFile history;
-    private String lastLine = "";
+    private final @Nullable ShellHistory history;
     private volatile @Nullable VerbThread running;
 
     InteractiveShell(ShellSession session, Terminal terminal, boolean keepHistory)
@@ -81,8 +75,9 @@ final class InteractiveShell {
         answerReader
                 .getWidgets()
                 .put(LineReader.CALLBACK_INIT, () -> JobControl.keepSignals(terminal));
-        if (keepHistory) {
-            loadHistory();
+        history = keepHistory ? new ShellHistory(session.console(), session::say) : null;
+        if (history != null) {
+            history.lines().forEach(line -> reader.getHistory().add(Instant.now(), line));
         }
     }
 
@@ -98,31 +93,6 @@ final class InteractiveShell {
     private static Failure terminalFailure(Throwable cause) {
         return new Failure(ErrorCode.FAILED, "cannot use the terminal: " + cause.getMessage())
                 .withNext(Step.of("run the commands from a file:").command("shell", "FILE"));
-    }
-
-    private void loadHistory() {
-        Path state = session.console().stateDirectory();
-        if (state == null) {
-            session.say("raftctl: cannot save the history: neither XDG_STATE_HOME nor HOME is set");
-            return;
-        }
-        try {
-            HistoryFile file = HistoryFile.open(state.resolve("history"));
-            for (String line : file.load()) {
-                reader.getHistory().add(Instant.now(), line);
-                lastLine = line;
-            }
-            history = file;
-        } catch (IOException e) {
-            noHistory(e);
-        }
-    }
-
-    private void noHistory(IOException why) {
-        history = null;
-        session.say("raftctl: cannot save the history in " + session.console().stateDirectory()
-                + ": " + FileProblem.reason(why));
-        session.say("  next: set XDG_STATE_HOME to a writable directory, or use --no-history");
     }
 
     /** Runs commands until the user exits, and returns the exit code of the shell. */
@@ -155,27 +125,12 @@ final class InteractiveShell {
                 // not cancel the next verb.
                 Thread.interrupted();
             }
-            remember(text);
+            if (history != null) {
+                history.add(text);
+            }
             if (!run(text)) {
                 return 0;
             }
-        }
-    }
-
-    private void remember(String text) {
-        HistoryFile file = history;
-        if (file == null
-                || text.isBlank()
-                || text.startsWith(" ")
-                || text.equals(lastLine)
-                || TypedPasswords.mayOccurIn(text)) {
-            return;
-        }
-        lastLine = text;
-        try {
-            file.add(text);
-        } catch (IOException e) {
-            noHistory(e);
         }
     }
 
@@ -184,8 +139,7 @@ final class InteractiveShell {
      * exits the shell.
      */
     private boolean run(String text) {
-        LineJoiner lines = new LineJoiner(new TextFile(
-                new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "input"));
+        LineJoiner lines = LineJoiner.of(text);
         try {
             for (LineJoiner.Line line = lines.next(); line != null; line = lines.next()) {
                 ShellLine command = ShellLine.of(line);

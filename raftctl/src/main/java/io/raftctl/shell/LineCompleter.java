@@ -1,5 +1,6 @@
 package io.raftctl.shell;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jline.reader.Candidate;
 import org.jline.reader.Completer;
@@ -10,21 +11,24 @@ import org.jline.reader.ParsedLine;
 record LineCompleter(ShellSession session) implements Completer {
     @Override
     public void complete(LineReader reader, ParsedLine line, List<Candidate> candidates) {
-        if (!(line instanceof LineParser.PartialLine before) || before.split().comment()) {
-            return;
+        if (line instanceof LineParser.PartialLine before) {
+            suggestions(before)
+                    .forEach(each -> candidates.add(
+                            candidate(each.text(), each.description(), each.whole())));
         }
-        List<String> words = before.words();
-        boolean hasProgramName = words.size() > 1 && words.getFirst().equals("raftctl");
-        words = words.subList(hasProgramName ? 1 : 0, words.size());
-        List<String> done = words.subList(0, words.size() - 1);
-        for (Suggestion suggestion : session.complete(done, before.word())) {
-            candidates.add(
-                    candidate(suggestion.text(), suggestion.description(), suggestion.whole()));
+    }
+
+    /** Returns the completions of a line's last word. */
+    List<Suggestion> suggestions(LineParser.PartialLine before) {
+        if (before.split().comment()) {
+            return List.of();
         }
+        List<String> done = before.finishedWords();
+        List<Suggestion> all = new ArrayList<>(session.complete(done, before.word()));
         if (done.isEmpty()) {
-            ShellLine.EXITS.forEach(
-                    exit -> candidates.add(candidate(exit, "Exit the shell", true)));
+            ShellLine.EXITS.forEach(exit -> all.add(new Suggestion(exit, "Exit the shell", true)));
         }
+        return all;
     }
 
     private static Candidate candidate(String text, String description, boolean whole) {

@@ -2,7 +2,9 @@ package io.raftctl.shell;
 
 import io.raftctl.cli.Failure;
 import io.raftd.files.TextFile;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,12 @@ final class LineJoiner {
 
     LineJoiner(TextFile source) {
         this.source = source;
+    }
+
+    /** Reads what the user has typed or pasted. */
+    static LineJoiner of(String text) {
+        return new LineJoiner(new TextFile(
+                new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "input"));
     }
 
     /** Returns the next command, or null at the end of the input. */

@@ -40,6 +40,13 @@ final class LineParser implements Parser {
             return words;
         }
 
+        /** Returns the words before the one being typed, without the program's name. */
+        List<String> finishedWords() {
+            List<String> words = words();
+            boolean hasProgramName = words.size() > 1 && words.getFirst().equals("raftctl");
+            return words.subList(hasProgramName ? 1 : 0, words.size() - 1);
+        }
+
         @Override
         public int wordIndex() {
             return words().size() - 1;

@@ -1,15 +1,12 @@
 package io.raftctl.shell;
 
-import io.raftctl.cli.PasswordInput;
-import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.nio.charset.StandardCharsets;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.UserInterruptException;
 import org.jline.terminal.Terminal;
 import org.jline.utils.InfoCmp.Capability;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The standard input of a command that runs in the interactive shell.
@@ -18,13 +15,10 @@ import org.jline.utils.InfoCmp.Capability;
  * command has just printed a question, that question becomes the editor's prompt. Ctrl-D ends the
  * input, and Ctrl-C cancels the command.
  */
-final class PromptInput extends InputStream implements PasswordInput.Editor {
+final class PromptInput extends LineInput {
     private final Terminal terminal;
     private final LineReader reader;
     private final LineTrackingOutput questions;
-    private byte[] line = {};
-    private int position;
-    private boolean ended;
 
     /**
      * Creates the input for one command.
@@ -35,26 +29,6 @@ final class PromptInput extends InputStream implements PasswordInput.Editor {
         this.terminal = terminal;
         this.reader = reader;
         this.questions = questions;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-    }
-
-    @Override
-    public int read(byte[] to, int from, int length) throws IOException {
-        if (length == 0) {
-            return 0;
-        }
-        if (position == line.length && !fill()) {
-            return -1;
-        }
-        int n = Math.min(length, line.length - position);
-        System.arraycopy(line, position, to, from, n);
-        position += n;
-        return n;
     }
 
     /** On a dumb terminal, JLine only prints over the echo, and never stops doing so. */
@@ -74,10 +48,8 @@ final class PromptInput extends InputStream implements PasswordInput.Editor {
         }
     }
 
-    private boolean fill() throws IOException {
-        if (ended) {
-            return false;
-        }
+    @Override
+    protected @Nullable String nextLine() throws InterruptedIOException {
         String question = questions.take();
         if (!question.isEmpty() && !JobControl.isDumb(terminal)) {
             // Erase the question, because the editor prints it again as its prompt.
@@ -87,13 +59,9 @@ final class PromptInput extends InputStream implements PasswordInput.Editor {
             question = "";
         }
         try {
-            String text = reader.readLine(question.replace("%", "%%"));
-            line = (text + "\n").getBytes(StandardCharsets.UTF_8);
-            position = 0;
-            return true;
+            return reader.readLine(question.replace("%", "%%"));
         } catch (EndOfFileException e) {
-            ended = true;
-            return false;
+            return null;
         } catch (UserInterruptException e) {
             throw new InterruptedIOException("interrupted");
         }

@@ -54,6 +54,11 @@ public final class ShellCommand extends Verb {
     }
 
     @Override
+    protected boolean needsTerminal() {
+        return true;
+    }
+
+    @Override
     protected void run() {
         if (globals().invocation().isNested()) {
             throw Failure.usage("cannot start a shell inside raftctl shell")

@@ -22,6 +22,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * The state of one {@code raftctl shell}. The session runs each input line with fresh command
@@ -87,6 +89,20 @@ final class ShellSession implements Closeable, LiveSuggestions {
      */
     void prepare() {
         completer.root();
+    }
+
+    /** Returns whether the words name a verb, such as {@code context list}. */
+    boolean isVerb(List<String> words) {
+        CommandSpec spec =
+                globals.runner().parser(globals.withConsole(console()), words).getCommandSpec();
+        for (String word : words) {
+            CommandLine verb = spec.subcommands().get(word);
+            if (verb == null) {
+                return false;
+            }
+            spec = verb.getCommandSpec();
+        }
+        return true;
     }
 
     /** Returns the completions of {@code word}, given the words before it. */
@@ -169,7 +185,7 @@ final class ShellSession implements Closeable, LiveSuggestions {
                 .toList();
     }
 
-    private ClusterClient client() {
+    private synchronized ClusterClient client() {
         if (client == null) {
             client = globals.clients().following(Globals.REQUEST_TIMEOUT);
         }
@@ -177,7 +193,7 @@ final class ShellSession implements Closeable, LiveSuggestions {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         if (viewCache != null) {
             viewCache.close();
         }

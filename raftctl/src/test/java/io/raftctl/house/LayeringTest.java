@@ -298,6 +298,7 @@ class LayeringTest {
                     DASHBOARD,
                     Set.of(
                             DASHBOARD_UI,
+                            SHELL,
                             EVENTS,
                             TIMELINE,
                             LOCK,

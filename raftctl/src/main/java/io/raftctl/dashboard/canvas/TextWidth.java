@@ -125,7 +125,7 @@ final class TextWidth {
         while (from < text.length()) {
             int end = end(text, from, width);
             if (end < text.length()) {
-                int space = text.lastIndexOf(' ', end);
+                int space = from + text.substring(from, end + 1).lastIndexOf(' ');
                 end = space > from ? space : end;
             }
             lines.add(text.substring(from, end));

@@ -22,6 +22,10 @@ public record DashboardOptions(
     /** The name of a context, and whether the user has marked it as production. */
     public record Context(String name, boolean production) {}
 
+    public DashboardOptions in(@Nullable Context other) {
+        return new DashboardOptions(readonly, ascii, color, playback, refreshMs, other);
+    }
+
     public boolean replayed() {
         return playback != null;
     }

@@ -1,5 +1,6 @@
 package io.raftctl.dashboard.model;
 
+import io.raftctl.cluster.view.NodeView;
 import io.raftd.protocol.wire.Status;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,13 +19,15 @@ import org.jspecify.annotations.Nullable;
  * @param roles the latest changes of role that the polls have shown, including each node's first
  * @param ledMs the time of the last poll that found a leader, or null if none did
  * @param ledTerm the term of that leader
+ * @param transfers how far each running transfer has been seen to come, by {@link NodeState#key}
  */
 public record Observations(
         List<Silence> silences,
         List<Role.Change> roles,
         @Nullable Long ledMs,
-        long ledTerm) {
-    static final Observations NONE = new Observations(List.of(), List.of(), null, 0);
+        long ledTerm,
+        Map<String, TransferPace> transfers) {
+    static final Observations NONE = new Observations(List.of(), List.of(), null, 0, Map.of());
 
     private static final int MAX_SILENCES = 200;
     private static final int MAX_ROLES = 2000;
@@ -52,7 +55,22 @@ public record Observations(
                 DashboardState.last(silences, more, MAX_SILENCES),
                 DashboardState.last(roles, roleChanges(poll, before, after), MAX_ROLES),
                 led ? (Long) poll.timeMs() : ledMs,
-                led ? Objects.requireNonNullElse(poll.cluster().term(), 0L) : ledTerm);
+                led ? Objects.requireNonNullElse(poll.cluster().term(), 0L) : ledTerm,
+                transfers(poll, after));
+    }
+
+    private Map<String, TransferPace> transfers(Poll poll, List<NodeState> nodes) {
+        Map<String, TransferPace> paces = new HashMap<>();
+        for (NodeState node : nodes) {
+            NodeView.Transfer transfer = node.view().transfer();
+            if (transfer != null) {
+                paces.put(
+                        node.key(),
+                        TransferPace.of(
+                                transfers.get(node.key()), poll.timeMs(), transfer.doneBytes()));
+            }
+        }
+        return Map.copyOf(paces);
     }
 
     private List<Role.Change> roleChanges(

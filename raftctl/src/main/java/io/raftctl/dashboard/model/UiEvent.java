@@ -1,6 +1,7 @@
 package io.raftctl.dashboard.model;
 
 import com.googlecode.lanterna.input.KeyStroke;
+import java.util.Map;
 
 /** An input to the dashboard's event loop, such as a key press or a poll result. */
 public sealed interface UiEvent {
@@ -24,6 +25,12 @@ public sealed interface UiEvent {
 
     /** A request for older log entries has been answered. */
     record LogRead(LogReader.Request request, LogReader.Answer answer) implements UiEvent {}
+
+    /** A typed command has printed more, asks for input, or has ended. */
+    record CommandRan(CommandShell.Progress progress) implements UiEvent {}
+
+    /** The text {@code typed} continues as {@code text}, and then with one of the choices. */
+    record Completed(String typed, String text, Map<String, String> choices) implements UiEvent {}
 
     /** The terminal was resized. */
     record Resized(int columns, int rows) implements UiEvent {}

@@ -4,6 +4,7 @@ import com.googlecode.lanterna.input.KeyStroke;
 import com.googlecode.lanterna.input.KeyType;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
+import io.raftctl.dashboard.canvas.Glyph;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -69,6 +70,18 @@ final class PopupWindow {
         Canvas inside = box.border(CellStyle.STRONG);
         box.put(2, 0, width - 4, " " + title + " ", CellStyle.STRONG);
         return inside;
+    }
+
+    /** Draws lines at the bottom of the canvas, in its full width, below a rule with a title. */
+    static void drawBand(Canvas canvas, String title, String note, List<PopupLine> lines) {
+        Canvas band = canvas.below(canvas.rows() - lines.size() - 1);
+        band.clear();
+        band.put(0, 0, band.glyph(Glyph.HORIZONTAL).repeat(band.columns()), CellStyle.STRONG);
+        String right = note.isEmpty() ? "" : " " + note + " ";
+        int column = band.columns() - right.length() - 1;
+        band.put(1, 0, " " + band.fit(title, Math.max(0, column - 4)) + " ", CellStyle.STRONG);
+        band.put(column, 0, right, CellStyle.STRONG);
+        PopupLine.draw(band.below(1), lines);
     }
 
     /** Returns the hints for a popup's own keys, followed by those that scroll, if it does. */

@@ -9,6 +9,7 @@ import io.raftctl.cli.SystemTerminal;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.ui.Dashboard;
 import java.io.Closeable;
+import java.io.IOError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -157,7 +158,7 @@ public final class DashboardTerminal implements Closeable {
     private void resize() {
         try {
             terminal.resized();
-        } catch (IOException e) {
+        } catch (IOException | IOError e) {
             // The terminal is gone. The error will surface when the next frame is drawn.
             return;
         } finally {
@@ -170,7 +171,12 @@ public final class DashboardTerminal implements Closeable {
      * mode and overwritten the screen.
      */
     private void resume() {
-        enterRawMode();
+        try {
+            enterRawMode();
+        } catch (IOError gone) {
+            // A terminal that closes sends SIGCONT too. Its hangup ends the dashboard.
+            return;
+        }
         resumed = true;
         resize();
     }
@@ -197,7 +203,9 @@ public final class DashboardTerminal implements Closeable {
                     if (key.getKeyType() == KeyType.EOF) {
                         return ExitReason.DISCONNECTED;
                     }
-                    if (key.isCtrlDown() && Objects.equals(key.getCharacter(), 'c')) {
+                    if (key.isCtrlDown()
+                            && Objects.equals(key.getCharacter(), 'c')
+                            && !dashboard.takesCtrlC()) {
                         return ExitReason.INTERRUPTED;
                     }
                 }
@@ -234,7 +242,7 @@ public final class DashboardTerminal implements Closeable {
         try {
             frames.end(RESTORE, RESTORE_TIMEOUT_MS);
             system.setAttributes(before);
-        } catch (IOException gone) {
+        } catch (IOException | IOError gone) {
             // The terminal is gone, so there is nothing to restore.
             return;
         } catch (IllegalStateException closed) {

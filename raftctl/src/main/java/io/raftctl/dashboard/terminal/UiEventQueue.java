@@ -34,6 +34,11 @@ public final class UiEventQueue {
         waiting.offer(WAKE_UP);
     }
 
+    /** Drops the events that concern a cluster which is no longer shown. Keys stay. */
+    public void keepOnlyKeys() {
+        waiting.removeIf(event -> !(event instanceof UiEvent.Pressed));
+    }
+
     /** Stops the dashboard by making {@link #next} throw {@code cause}. */
     public void fail(RuntimeException cause) {
         failure = cause;

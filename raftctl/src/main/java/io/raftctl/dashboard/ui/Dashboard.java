@@ -13,6 +13,7 @@ import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.dashboard.model.ActionRunner;
+import io.raftctl.dashboard.model.CommandShell;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.KeyBrowser;
@@ -44,6 +45,7 @@ import io.raftctl.dashboard.view.ViewItem;
 import io.raftctl.dashboard.view.Zoom;
 import io.raftd.text.InvalidInputException;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -68,6 +70,9 @@ public final class Dashboard {
     private final LogPane log;
     private final List<Pane<?>> panes;
     private final Mouse mouse = new Mouse();
+
+    /** Null if no commands can be run, as in a replay. */
+    private final @Nullable CommandLine commands;
     /** The cluster's state as of the latest poll. */
     private DashboardState latest = DashboardState.EMPTY;
     /**
@@ -102,12 +107,26 @@ public final class Dashboard {
     /** Whether the message is the progress or the result of the latest action. */
     private boolean showsAction;
 
-    /** Creates a dashboard. A reader is null if there is nothing to ask, as in a replay. */
+    /** Creates a dashboard without a command line. */
     public Dashboard(
             DashboardOptions options,
             ActionRunner actions,
             @Nullable KeyReader keys,
             @Nullable LogReader entries) {
+        this(options, actions, keys, entries, null);
+    }
+
+    /**
+     * Creates a dashboard. A reader or the shell is null if there is nothing to ask, as in a
+     * replay.
+     */
+    public Dashboard(
+            DashboardOptions options,
+            ActionRunner actions,
+            @Nullable KeyReader keys,
+            @Nullable LogReader entries,
+            @Nullable CommandShell shell) {
+        commands = shell == null ? null : new CommandLine(shell);
         browser = new KeyBrowser(keys);
         logBrowser = new LogBrowser(entries);
         log = new LogPane(logBrowser);
@@ -130,6 +149,9 @@ public final class Dashboard {
                 if (latest.isReplacedIn(polled.poll())) {
                     // A change that was planned for one cluster must not be confirmed for another.
                     closePopup();
+                    if (commands != null) {
+                        commands.closePrompt();
+                    }
                     logBrowser.forget();
                     paused = false;
                     message = "The nodes now belong to another cluster, "
@@ -147,6 +169,8 @@ public final class Dashboard {
             case UiEvent.LogRead read -> logBrowser.take(read.request(), read.answer());
             case UiEvent.Ticked ticked -> update(latest.at(ticked.timeMs()));
             case UiEvent.Answered answered -> take(answered.answer());
+            case UiEvent.CommandRan ran -> Objects.requireNonNull(commands).take(ran.progress());
+            case UiEvent.Completed completed -> Objects.requireNonNull(commands).take(completed);
             case UiEvent.Resized resized -> {
                 columns = resized.columns();
                 rows = resized.rows();
@@ -160,7 +184,23 @@ public final class Dashboard {
 
     /** Returns true once the operator has quit. */
     public boolean hasQuit() {
-        return quit;
+        return quit || commands != null && commands.hasLeft();
+    }
+
+    /**
+     * Returns whether Ctrl-C is meant for the command line now, instead of ending the dashboard.
+     */
+    public boolean takesCtrlC() {
+        return commands != null && commands.takesCtrlC();
+    }
+
+    private boolean showsCommand() {
+        return commands != null && commands.isOpen();
+    }
+
+    /** Returns the zero-based index of the current view. */
+    public int view() {
+        return current;
     }
 
     public boolean usesMouse() {
@@ -174,7 +214,8 @@ public final class Dashboard {
     /** The mouse takes no part in a change of the cluster. */
     private void point(MouseAction action) {
         KeyStroke arrow = Mouse.arrow(action);
-        Object clicked = popup == null && prompt == null ? mouse.clicked(action) : null;
+        Object clicked =
+                popup == null && prompt == null && !showsCommand() ? mouse.clicked(action) : null;
         if (arrow != null && !(popup instanceof ActionDialog)) {
             press(arrow);
         } else if (clicked instanceof ScreenFrame.Tab tab) {
@@ -230,8 +271,11 @@ public final class Dashboard {
      */
     private void press(KeyStroke key) {
         KeyMap.Binding binding = KeyMap.of(key);
-        if (KeyMap.isQuit(key)) {
+        if (KeyMap.isQuit(key) && !(takesCtrlC() && key.isCtrlDown())) {
             quit = true;
+        } else if (commands != null && commands.isOpen()) {
+            message = "";
+            commands.press(key, columns);
         } else if (popup instanceof ActionDialog && !fits() && key.getKeyType() != KeyType.Escape) {
             message = TOO_SMALL;
         } else if (prompt != null) {
@@ -257,6 +301,9 @@ public final class Dashboard {
         boolean quits = !(open instanceof ActionDialog) && KeyMap.name(key).equals("q");
         if (quits) {
             quit = true;
+        } else if (!(open instanceof ActionDialog) && KeyMap.name(key).equals(":")) {
+            closePopup();
+            command("");
         } else if (open instanceof ReportPopup report && KeyMap.name(key).equals("/")) {
             prompt = Prompt.filter(report.filter(), report::filter);
         } else if (!open.press(key)) {
@@ -443,6 +490,22 @@ public final class Dashboard {
         }
     }
 
+    /** Opens the command line with the start of a command. */
+    void command(String start) {
+        if (commands == null) {
+            message = "A replay cannot run commands";
+        } else if (!fits()) {
+            message = "Commands need a " + ScreenFrame.COLUMNS + "x" + ScreenFrame.ROWS + " window";
+        } else {
+            commands.open(start);
+        }
+    }
+
+    void backup() {
+        message = "Name a file, or DIR/ for a backup that the nodes record";
+        command("snapshot save ");
+    }
+
     void messages() {
         askNode(Action.Messages::new, "Messages", 'l');
     }
@@ -561,7 +624,8 @@ public final class Dashboard {
                 narrow && !context.parts().isEmpty()
                         ? tag.add(" ", CellStyle.PLAIN).add(context)
                         : tag);
-        Canvas body = popup == null ? frame.body() : frame.body().dimmed();
+        Canvas body =
+                popup == null && !showsCommand() ? frame.body() : frame.body().dimmed();
         if (page != null) {
             page.draw(body, zoom, options);
         } else if (shown.polled() != null) {
@@ -576,7 +640,9 @@ public final class Dashboard {
                         ? keys.ofPopup(popup)
                         : page != null ? keys.ofNodePage() : keys.ofPane(pane()));
         if (prompt != null) {
-            frame.drawBottom(prompt.line(columns));
+            frame.drawBottom(prompt.line(canvas));
+        } else if (commands != null && commands.isOpen()) {
+            commands.draw(frame, new KeyLine(columns, shown, options));
         }
     }
 

@@ -9,6 +9,7 @@ import io.raftctl.dashboard.popup.ActionDialog;
 import io.raftctl.dashboard.popup.Popup;
 import io.raftctl.dashboard.view.LogPane;
 import io.raftctl.dashboard.view.Pane;
+import java.util.List;
 
 /**
  * Builds the last line of the dashboard, which lists the keys that work in the window on top. The
@@ -29,6 +30,11 @@ final class KeyLine {
         live = !options.replayed();
         changes =
                 options.mayChange() && state.polled() != null && state.polled().leader() != null;
+    }
+
+    Spans of(List<String> hints) {
+        hints.forEach(this::add);
+        return line;
     }
 
     Spans ofPopup(Popup popup) {
@@ -57,7 +63,7 @@ final class KeyLine {
         return addIf(selects && columns >= Canvas.NARROW, "Enter " + enter)
                 .addIf(selects && pane.isHistory(), "e log")
                 .addIf(live && pane.listsKeys(), "Esc up", "r reload")
-                .addIf(changes && pane.listsSnapshots(), "S snapshot", "I install")
+                .addIf(changes && pane.listsSnapshots(), "S snapshot", "I install", "B backup")
                 .addGeneral()
                 .addIf(members, "T transfer", "S snapshot", "A add", "R remove")
                 .addIf(members && columns > Canvas.NORMAL, "X replace", "I install")
@@ -66,6 +72,7 @@ final class KeyLine {
                 .addIf(pane.isSortable(), "s sort")
                 .addIf(pane.isHistory(), "G newest")
                 .addIf(live, "p pause")
+                .addIf(live, ": command")
                 .line;
     }
 
@@ -78,10 +85,11 @@ final class KeyLine {
                 .addIf(selects && columns >= Canvas.NORMAL, "Enter details")
                 .addIf(changes && log.selectedWrite(state) != null, "U undo")
                 .addIf(selects && filtered, "e all entries")
-                .addIf(state.logDenial() == null && !filtered, "/ search", ": go to")
+                .addIf(state.logDenial() == null && !filtered, "/ search", "@ go to")
                 .addGeneral()
                 .add("G newest")
                 .addIf(live, "p pause")
+                .addIf(live, ": command")
                 .line;
     }
 

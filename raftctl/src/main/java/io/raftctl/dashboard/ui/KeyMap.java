@@ -44,7 +44,7 @@ final class KeyMap {
             bind("PgUp, PgDn", "a page up, down; ^B, ^F", d -> d.movePages(-1), "PageUp", "^b"),
             bind("g, Home", "first row", Dashboard::moveToStart, "g", "Home"),
             bind("G, End", "newest row, and follow", Dashboard::moveToEnd, "G", "End"),
-            bind(":", "log: go to index or time", Dashboard::askForPlace, ":"),
+            bind("@", "log: go to index or time", Dashboard::askForPlace, "@"),
             bind("e", "the log at the row's time", Dashboard::showMoment, "e"),
             bind("f", "go to the logs' fork", Dashboard::showFork, "f"),
             bind("Enter", "open the selected row", Dashboard::details, "Enter"),
@@ -60,28 +60,30 @@ final class KeyMap {
             bind("/", "filter, or search the log", Dashboard::editFilter, "/"),
             bind("+, -", "zoom in, out", d -> d.zoom(true), "+", "="),
             bind("p, Space", "pause or resume", Dashboard::pause, "p", " "),
-            bind(".", "replay: one step", d -> d.play(Playback::step), "."),
-            bind(">, <", "replay: faster, slower", d -> d.changeSpeed(true), ">"),
+            bind("., >, <", "replay: step, fast, slow", d -> d.play(Playback::step), "."),
             bind("d", "run raftctl doctor", Dashboard::doctor, "d"),
-            bind("l", "the node's messages, live", Dashboard::messages, "l"),
-            bind("c", "the node's settings", Dashboard::settings, "c"),
+            bind("l, c", "node's messages, settings", Dashboard::messages, "l"),
+            bind(":", "run any raftctl command", d -> d.command(""), ":"),
             bind("m", "mouse off or on", Dashboard::toggleMouse, "m"),
             bind("?", "this help", Dashboard::help, "?"),
             bind("q, ^C", "quit", Dashboard::quit, "q", "^c", "EOF"),
             change("T", "transfer leadership", Dashboard::transfer),
             change("S", "take a snapshot", Dashboard::snapshot),
             change("I", "install a snapshot", Dashboard::install),
+            change("B", "save a backup", Dashboard::backup),
             change("A", "add a member", Dashboard::add),
             change("R", "remove the selected node", Dashboard::remove),
             change("X", "replace the selected node", Dashboard::replace),
             change("U", "undo the selected write", Dashboard::undo));
 
-    /** The bindings that share a line of the help popup with their opposite. */
-    static final List<Binding> OPPOSITES = List.of(
+    /** The bindings that share a line of the help popup with another. */
+    static final List<Binding> SHARING = List.of(
             bind("S-Tab", "previous view", d -> d.cycleView(-1), "ReverseTab"),
             bind("Down", "a row down", d -> d.move(1), "j", "ArrowDown"),
             bind("PgDn", "a page down", d -> d.movePages(1), "PageDown", "^f"),
             bind("-", "zoom out", d -> d.zoom(false), "-"),
+            bind("c", "the node's settings", Dashboard::settings, "c"),
+            bind(">", "replay: faster", d -> d.changeSpeed(true), ">"),
             bind("<", "replay: slower", d -> d.changeSpeed(false), "<"));
 
     private KeyMap() {}
@@ -104,7 +106,7 @@ final class KeyMap {
     /** Returns the binding for a key, or null if the key is unbound. */
     static @Nullable Binding of(KeyStroke key) {
         String name = name(key);
-        return Stream.concat(ALL.stream(), OPPOSITES.stream())
+        return Stream.concat(ALL.stream(), SHARING.stream())
                 .filter(binding -> binding.strokes.contains(name))
                 .findFirst()
                 .orElse(null);
@@ -122,9 +124,7 @@ final class KeyMap {
         return key.isCtrlDown() ? "^" + character.toLowerCase(Locale.ROOT) : character;
     }
 
-    /**
-     * Returns true if the key always quits, even while a dialog is open or a filter is being typed.
-     */
+    /** Returns true if the key quits even while a dialog is open or a filter is being typed. */
     static boolean isQuit(KeyStroke key) {
         return List.of("^c", "EOF").contains(name(key));
     }

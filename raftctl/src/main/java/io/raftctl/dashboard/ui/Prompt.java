@@ -1,19 +1,19 @@
 package io.raftctl.dashboard.ui;
 
 import com.googlecode.lanterna.input.KeyStroke;
+import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Spans;
 import java.util.function.Consumer;
 
 /** A text that the operator types in the last line of the screen. */
 final class Prompt {
-    private static final int MAX_LENGTH = 1000;
 
     private final String label;
     private final String keys;
     private final Consumer<String> edited;
     private final Consumer<String> entered;
-    private String text;
+    private final LineEditor editor;
 
     private Prompt(
             String label,
@@ -22,7 +22,7 @@ final class Prompt {
             Consumer<String> edited,
             Consumer<String> entered) {
         this.label = label;
-        this.text = text;
+        editor = new LineEditor(text);
         this.keys = keys;
         this.edited = edited;
         this.entered = entered;
@@ -42,36 +42,27 @@ final class Prompt {
     boolean press(KeyStroke key) {
         switch (key.getKeyType()) {
             case Enter -> {
-                if (!text.isBlank()) {
-                    entered.accept(text);
+                if (!editor.text().isBlank()) {
+                    entered.accept(editor.text());
                 }
                 return false;
             }
             case Escape -> {
-                edit("");
+                edited.accept("");
                 return false;
             }
-            case Backspace -> edit(text.substring(0, Math.max(0, text.length() - 1)));
-            case Character -> {
-                if (!key.isCtrlDown() && !key.isAltDown() && text.length() < MAX_LENGTH) {
-                    edit(text + key.getCharacter());
-                }
+            default -> {
+                editor.press(key);
+                edited.accept(editor.text());
             }
-            default -> {}
         }
         return true;
     }
 
-    private void edit(String changed) {
-        text = changed;
-        edited.accept(text);
-    }
-
-    /** Returns the last line of the screen. Of a long text, it shows the end. */
-    Spans line(int columns) {
+    /** Returns the last line of the screen. */
+    Spans line(Canvas canvas) {
         String end = "   " + keys;
-        int space = Math.max(1, columns - label.length() - end.length() - 1);
-        String visible = text.substring(Math.max(0, text.length() - space));
-        return Spans.of(label + visible + "_", CellStyle.STRONG).add(end, CellStyle.FAINT);
+        return editor.line(canvas, label, canvas.columns() - end.length())
+                .add(end, CellStyle.FAINT);
     }
 }

@@ -12,6 +12,7 @@ import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Sparkline;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
+import io.raftctl.dashboard.model.TransferPace;
 import io.raftd.protocol.wire.ArchiveUsage;
 import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.protocol.wire.Status;
@@ -42,7 +43,7 @@ final class SnapshotsView implements View<NodeItem> {
                 .rows(1 + MIN_NODES, 1 + state.nodes().size());
 
         TextBlock work = new TextBlock();
-        state.nodes().forEach(node -> addWork(work, inside, node));
+        state.nodes().forEach(node -> addWork(work, inside, node, state));
         if (work.rows() > 0) {
             layout.add(0, Panel.of("In progress", work::draw)).rows(2, work.rows());
         }
@@ -110,11 +111,16 @@ final class SnapshotsView implements View<NodeItem> {
     }
 
     /** Adds the snapshot that a node receives, and the one that it writes, verifies or loads. */
-    private static void addWork(TextBlock block, Canvas canvas, NodeState node) {
+    private static void addWork(
+            TextBlock block, Canvas canvas, NodeState node, DashboardState state) {
         Status status = node.status();
         NodeView.Transfer transfer = node.view().transfer();
-        if (transfer != null && node.view().isUp()) {
-            addWork(block, canvas, TransferWatch.Activity.of(node.name(), transfer));
+        TransferPace pace = state.observations().transfers().get(node.key());
+        if (transfer != null && pace != null && node.view().isUp()) {
+            addWork(
+                    block,
+                    canvas,
+                    TransferWatch.Activity.of(node.name(), pace.estimated(transfer)));
         }
         if (status != null && status.hasSnapshotWork()) {
             addWork(

@@ -63,8 +63,9 @@ public final class StatusCommand extends Verb {
             throw Failure.usage("--follow cannot be used with -o json").withNext("-o jsonl");
         }
         Output output = globals().output();
-        boolean screen =
-                globals().console().isTerminal("STDOUT") && !globals().format().isJson();
+        boolean screen = globals().console().isTerminal("STDOUT")
+                && !"dumb".equals(globals().console().environment().get("TERM"))
+                && !globals().format().isJson();
         while (true) {
             StatusDocument status = document(probe.view(Inquiry.HEALTH.quick()));
             if (screen) {

@@ -83,6 +83,11 @@ public final class RestartCommand extends Verb {
     }
 
     @Override
+    protected List<String> userCommand() {
+        return words.get();
+    }
+
+    @Override
     protected void run() {
         List<String> typed = globals().invocation().arguments();
         if (!typed.contains("--")

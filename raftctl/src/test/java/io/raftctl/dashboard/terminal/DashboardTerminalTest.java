@@ -2,6 +2,7 @@ package io.raftctl.dashboard.terminal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
 import io.raftctl.dashboard.model.Action;
@@ -9,6 +10,7 @@ import io.raftctl.dashboard.model.ActionRunner;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.ui.Dashboard;
 import java.io.ByteArrayOutputStream;
+import java.io.IOError;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PipedInputStream;
@@ -59,8 +61,18 @@ class DashboardTerminalTest {
 
     /** A terminal whose attributes remain readable after it is closed. */
     private static final class FakeTerminal extends LineDisciplineTerminal {
+        boolean hungUp;
+
         FakeTerminal() throws IOException {
             super("test", "xterm", OutputStream.nullOutputStream(), UTF_8);
+        }
+
+        @Override
+        public void setAttributes(Attributes modes) {
+            if (hungUp) {
+                throw new IOError(new IOException("Input/output error"));
+            }
+            super.setAttributes(modes);
         }
 
         Attributes modes() {
@@ -159,6 +171,13 @@ class DashboardTerminalTest {
         assertThat(system.getAttributes().getLocalFlag(LocalFlag.ICANON)).isFalse();
         press("q");
         awaitEnd(DashboardTerminal.ExitReason.QUIT);
+    }
+
+    @Test
+    void ignoresSigcontOfAClosedTerminal() {
+        system.hungUp = true;
+        assertThatNoException().isThrownBy(() -> system.raise(Signal.CONT));
+        system.hungUp = false;
     }
 
     @Test

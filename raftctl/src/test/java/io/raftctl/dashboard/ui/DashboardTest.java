@@ -44,7 +44,7 @@ class DashboardTest {
     @Test
     void keyBindingsAreUniqueAndFitHelp() {
         Set<String> strokes = new HashSet<>();
-        KeyMap.OPPOSITES.forEach(binding -> assertThat(binding.strokes()).allMatch(strokes::add));
+        KeyMap.SHARING.forEach(binding -> assertThat(binding.strokes()).allMatch(strokes::add));
         for (KeyMap.Binding binding : KeyMap.ALL) {
             assertThat(binding.strokes()).isNotEmpty().allMatch(strokes::add);
             assertThat(binding.keys()).hasSizeLessThanOrEqualTo(11);

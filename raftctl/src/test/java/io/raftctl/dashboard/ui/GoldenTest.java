@@ -7,6 +7,7 @@ import com.googlecode.lanterna.input.KeyType;
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.dashboard.model.ActionRunner.Answer;
 import io.raftctl.dashboard.model.ActionRunner.Problem;
+import io.raftctl.dashboard.model.CommandShell;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.house.Sources;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -50,6 +52,7 @@ class GoldenTest {
         lockView();
         logSearch();
         snapshotsView();
+        commandLine();
         edgeCases();
         popups();
         transferAndSnapshotDialogs();
@@ -64,6 +67,7 @@ class GoldenTest {
         lockView();
         logSearch();
         snapshotsView();
+        commandLine();
         edgeCases();
         popups();
         transferAndSnapshotDialogs();
@@ -118,7 +122,7 @@ class GoldenTest {
         screens.put(
                 "log-go-to",
                 log.answerAll(log.open(new FakeActionRunner(), 80, 24)
-                        .type(":4000")
+                        .type("@4000")
                         .press(KeyType.Enter)));
         screens.put(
                 "undo",
@@ -137,6 +141,46 @@ class GoldenTest {
                     screen.on(SnapshotsViewTest.poll(SnapshotsViewTest.transferring()))
                             .type("0"));
         }
+    }
+
+    private void commandLine() {
+        FakeCommandShell shell = new FakeCommandShell();
+        screens.put(
+                "command-choices",
+                shell.open(TestScreen.plain(), 80, 24)
+                        .type(":member r")
+                        .on(new UiEvent.Completed(
+                                "member r",
+                                "member re",
+                                new TreeMap<>(Map.of(
+                                        "remove",
+                                        "Remove a member",
+                                        "replace",
+                                        "Replace a voter")))));
+        screens.put(
+                "command-question",
+                shell.open(TestScreen.plain(), 80, 24)
+                        .type(":member remove n3")
+                        .press(KeyType.Enter)
+                        .on(FakeCommandShell.ran(
+                                "member remove n3",
+                                CommandShell.Phase.ASKING,
+                                PLAN.get(0),
+                                PLAN.get(1),
+                                "Remove n3? [y/N] "))
+                        .type("y"));
+        screens.put(
+                "command-failed-60x15",
+                shell.open(TestScreen.plain(), 60, 15)
+                        .type(":kv get a")
+                        .press(KeyType.Enter)
+                        .on(new UiEvent.CommandRan(new CommandShell.Progress(
+                                "kv get a",
+                                CommandShell.Phase.ENDED,
+                                List.of(),
+                                false,
+                                List.of("raftctl: no key 'a'", "  next: raftctl kv scan"),
+                                7))));
     }
 
     private void lockView() {

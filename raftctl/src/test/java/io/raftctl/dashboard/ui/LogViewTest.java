@@ -85,7 +85,7 @@ class LogViewTest {
 
     @Test
     void longRunOfRenewalsTakesOneRow() {
-        assertThat(enter(":60001"))
+        assertThat(enter("@60001"))
                 .containsSubsequence(
                         "put key-20000 ",
                         "40000 renewals and expiry checks, from 20001",
@@ -110,7 +110,7 @@ class LogViewTest {
         assertThat(enter("/precious"))
                 .contains("del precious", "Searched entries 3500 to 100000; older ones are gone")
                 .doesNotContain("put precious");
-        assertThat(enter(":12")).contains("The nodes that answer keep no entry before 3500");
+        assertThat(enter("@12")).contains("The nodes that answer keep no entry before 3500");
         assertThat(selected()).contains("put key-3500 ");
     }
 
@@ -171,16 +171,16 @@ class LogViewTest {
 
     @Test
     void goesToAnIndexOrATime() {
-        enter(":70,000");
+        enter("@70,000");
         assertThat(selected()).contains("put key-70000 ");
-        enter(":3");
+        enter("@3");
         assertThat(selected())
                 .as("yesterday's entry has a date")
                 .containsPattern("\\d\\d-\\d\\d 08:16:27");
-        enter(":12:00");
+        enter("@12:00");
         assertThat(selected()).contains("12:00:00.000", "put key-99816 ");
-        assertThat(enter(":100001")).contains("No entry 100001: the last is 100000");
-        assertThat(enter(":soon")).contains("'soon' is no index or time; write 8214");
+        assertThat(enter("@100001")).contains("No entry 100001: the last is 100000");
+        assertThat(enter("@soon")).contains("'soon' is no index or time; write 8214");
         assertThat(selected()).contains("put key-99816 ");
     }
 
@@ -225,7 +225,7 @@ class LogViewTest {
     @Test
     void undoNeedsACommittedWrite() {
         String refusal = "Select a committed write in the Log view first";
-        enter(":60000");
+        enter("@60000");
         assertThat(type("U")).contains(refusal).doesNotContain("U undo");
         assertThat(type("G1U")).contains(refusal);
         log.cluster.fork("n2", LAST, 2);
@@ -249,9 +249,9 @@ class LogViewTest {
         screen = new TestScreen(replay, actions, 80, 24).on(new FakeLogReader().poll(LAST));
         assertThat(type("4")).contains("Entries: only what was recorded");
         assertThat(enter("/precious")).contains("No match in the entries that were recorded");
-        assertThat(enter(":4000")).contains("The recording lacks that part of the log");
+        assertThat(enter("@4000")).contains("The recording lacks that part of the log");
         assertThat(type("2e")).contains("The recording lacks that part of the log");
-        enter(":99900");
+        enter("@99900");
         assertThat(selected()).contains("put key-99900 ");
     }
 }

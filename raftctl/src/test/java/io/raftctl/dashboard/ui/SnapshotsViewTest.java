@@ -68,6 +68,15 @@ class SnapshotsViewTest {
     }
 
     @Test
+    void transferWithoutAnEstimateIsTimedByThePolls() {
+        PollFixture cluster = transferring();
+        cluster.status("n3").getTransferBuilder().clearEtaMs();
+        assertThat(screen.on(poll(cluster)).text()).contains("16 of 64 MiB").doesNotContain("left");
+        cluster.pass(2000).status("n3").getTransferBuilder().setDoneBytes(32 << 20);
+        assertThat(screen.on(poll(cluster)).text()).contains("about 4 s left at 8 MiB/s");
+    }
+
+    @Test
     void sizeOfAnOlderSnapshotIsNotShown() {
         assertThat(screen.on(poll(backedUp().change("n2", node -> node.setSnapshotIndex(110))))
                         .text())
