@@ -122,6 +122,7 @@ _raftctl_takes() {
     'snapshot restore:--config') values='@files' ;;
     'snapshot restore:--bump-revision') values='' ;;
     'snapshot restore:--stall-timeout') values='' ;;
+    'snapshot install:--from') values='@files' ;;
     'snapshot install:--stall-timeout') values='' ;;
     'playground:--dir') values='@directories' ;;
     'playground:--nodes') values='' ;;
@@ -148,7 +149,7 @@ _raftctl_takes() {
     'events:--last') values='' ;;
     'events:--since') values='' ;;
     'events:--until') values='' ;;
-    'events:--type') values='election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_installed restored storage_fault storage_recovered slow_write fault_injected access access_dropped quorum_changed paused clock_jumped autopilot requested events_copied' ;;
+    'events:--type') values='election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_uploaded snapshot_installed restored storage_fault storage_recovered slow_write fault_injected access access_dropped quorum_changed paused clock_jumped autopilot requested events_copied' ;;
     'trace put:--file') values='@files' ;;
     'trace put:--wait') values='' ;;
     'wait:--node') values='@members' ;;
@@ -470,7 +471,7 @@ _raftctl_place() {
         arguments=('@files')
         ;;
     'snapshot install')
-        options+=' --force --dry-run --stall-timeout'
+        options+=' --from --force --dry-run --stall-timeout'
         arguments=('@members')
         ;;
     'playground')

@@ -31,6 +31,7 @@ public enum EventType implements Named {
     LOG_REBUILT,
     SNAPSHOT_TAKEN,
     SNAPSHOT_SENT,
+    SNAPSHOT_UPLOADED,
     SNAPSHOT_INSTALLED,
     RESTORED,
     STORAGE_FAULT,

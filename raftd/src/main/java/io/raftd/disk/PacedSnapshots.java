@@ -9,6 +9,7 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -199,6 +200,12 @@ public final class PacedSnapshots implements SnapshotStore {
     @Override
     public void check(Snapshot snapshot, StateMachine reader, boolean keep) throws IOException {
         snapshots.check(snapshot, reader, keep);
+    }
+
+    @Override
+    public boolean keepStaged(Snapshot snapshot, UUID cluster, StateMachine reader)
+            throws IOException {
+        return snapshots.keepStaged(snapshot, cluster, reader);
     }
 
     @Override

@@ -103,6 +103,8 @@ public final class StateReader {
     /** The store's revision as clients see it. */
     private long fullRevision;
 
+    private boolean emptyHistory;
+
     private long appliedIndex;
     private long items;
     private long itemsRead;
@@ -305,10 +307,19 @@ public final class StateReader {
         return in.bytes(length);
     }
 
+    /**
+     * Returns whether the state has a history that begins after its own revision, as each
+     * {@link KeyValueStore#viewOfMemory} has. Call this after {@link #end}.
+     */
+    public boolean hasEmptyHistory() {
+        return emptyHistory;
+    }
+
     private void trimmedHistory() throws IOException {
         long oldest = within(0, fullRevision + 1, "oldest revision");
         long firstChanged = within(oldest, fullRevision + 1, "first changed revision");
         digest += History.hash(oldest, firstChanged);
+        emptyHistory = oldest > fullRevision;
         sink.trimmedHistory(oldest, firstChanged);
     }
 
@@ -317,6 +328,7 @@ public final class StateReader {
         long changed = within(0, fullRevision + 1, "oldest revision");
         long highest = fullRevision;
         digest += Ledger.hash(limit, changed);
+        emptyHistory = changed > fullRevision;
         sink.history(limit, changed);
         for (long left = natural("number of changes"); left > 0; left--) {
             byte[] key = key();

@@ -24,6 +24,7 @@ final class Cluster {
     final FileRepair repair;
     final MemoryBackup memoryBackup;
     final InstallRequests installs;
+    final FileConfirmations confirmations;
     final MemberCapabilities capabilities;
     final MemberHealth health;
     final Autopilot autopilot;
@@ -43,6 +44,7 @@ final class Cluster {
             Ports ports,
             NodeOptions options,
             DiskQueue disk,
+            FileUpload upload,
             Supplier<LostFiles.Listener> files,
             long now) {
         health = new MemberHealth(
@@ -62,10 +64,11 @@ final class Cluster {
         FeatureGate gate = new FeatureGate(raft, capabilities);
         requests = new PendingRequests(
                 raft, machine, pressure, writes, limit, gate, health, address, ports.events());
-        snapshots = new SnapshotCoordinator(ports, raft, machine, options.snapshots());
+        snapshots = new SnapshotCoordinator(ports, raft, machine, options.snapshots(), upload);
         repair = new FileRepair(raft, disk, ports.repair(), snapshots, files);
         memoryBackup = new MemoryBackup(ports, raft, machine);
         installs = new InstallRequests(raft, snapshots, requests::notLeader, ports.events());
+        confirmations = new FileConfirmations(id, raft, disk, ports.storage(), requests::notLeader);
         autopilot = new Autopilot(
                 options.autopilot(),
                 id,

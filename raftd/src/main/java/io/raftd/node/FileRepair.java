@@ -275,11 +275,20 @@ final class FileRepair {
             return false;
         }
         if (input instanceof Input.Propose || input instanceof Input.ChangeMembers) {
-            String problem = raft.self().node() + " can store nothing: " + status.text();
-            ((Input.Request) input).reply().refused(new Refusal(Refusal.Reason.NO_LEADER, problem));
+            ((Input.Request) input)
+                    .reply()
+                    .refused(new Refusal(Refusal.Reason.NO_LEADER, cannotStore()));
+            return true;
+        }
+        if (input instanceof Input.UploadSnapshot upload) {
+            upload.reply().refused(new Refusal(Refusal.Reason.FAILED, cannotStore()));
             return true;
         }
         return input instanceof Input.Received || input instanceof Input.Receiving;
+    }
+
+    private String cannotStore() {
+        return raft.self().node() + " can store nothing: " + status.text();
     }
 
     /**

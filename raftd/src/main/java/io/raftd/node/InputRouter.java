@@ -11,7 +11,6 @@ import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.AppendEntries;
-
 import java.util.function.LongSupplier;
 
 /** Passes each input of a member to the part of the node that deals with it. */
@@ -36,7 +35,10 @@ final class InputRouter {
         switch (input) {
             case Input.Received(Message message) -> {
                 commitLag.received(message);
-                cluster.raft.step(fitToDisk(message));
+                boolean accepted = cluster.raft.step(fitToDisk(message));
+                if (accepted && message instanceof Message.SnapshotOffer offer) {
+                    cluster.confirmations.offered(offer);
+                }
             }
             case Input.Receiving(var from) -> cluster.raft.receiving(from);
             case Input.Propose propose -> cluster.requests.add(propose);
@@ -55,6 +57,7 @@ final class InputRouter {
             }
             case Input.SendSnapshot send -> cluster.installs.send(send);
             case Input.ForceSnapshot force -> cluster.installs.force(force);
+            case Input.ConfirmSnapshot confirm -> cluster.confirmations.answer(confirm);
             case Input.Gone(var replica) -> cluster.raft.gone(replica);
             case Input.Met(var replica, var capabilities) ->
                 cluster.capabilities.met(replica, capabilities);

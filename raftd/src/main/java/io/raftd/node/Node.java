@@ -71,6 +71,7 @@ public final class Node {
     private final DiskQueue disk;
     private final DiskWatch diskWatch;
     private final JoiningState joining;
+    private final FileUpload upload;
 
     /** Null without the autopilot. */
     private final @Nullable Discovery discovery;
@@ -144,6 +145,8 @@ public final class Node {
                 ports,
                 disk,
                 this::enter);
+        this.upload = new FileUpload(
+                self.node(), recovered.uploaded(), ports, options.settings().heartbeat(), now);
         this.commitLag = new CommitLag(now);
         this.status = new StatusReader(self, options, diskWatch);
         if (recovered.cluster() != null) {
@@ -158,7 +161,9 @@ public final class Node {
                 .findFirst()
                 .orElse(null);
         raft.priorities().set(priority);
-        cluster = new Cluster(id, genesis, raft, ports, options, disk, () -> fileListener, now);
+        upload.enter(id, raft);
+        cluster = new Cluster(
+                id, genesis, raft, ports, options, disk, upload, () -> fileListener, now);
         router = new InputRouter(cluster, ports, disk, commitLag, () -> now);
         use(cluster, raft.configuration());
         return raft;
@@ -261,6 +266,7 @@ public final class Node {
         for (Input next = inbox.poll(); next != null; next = inbox.poll()) {
             take(next);
         }
+        upload.turn(cluster != null && cluster.snapshots.isStoring(), now);
         if (cluster != null) {
             turn(cluster);
         } else {
@@ -360,6 +366,7 @@ public final class Node {
                 diskBusyAt = busy && !disk.isBusy() ? now : diskBusyAt;
             }
             case Input.ReceivedBootstrap(BootstrapMessage message) -> receive(message);
+            case Input.UploadSnapshot request -> upload.take(request, joining.state(), now);
             case Input.ForMember forMember when router != null -> router.route(forMember);
             case Input.Request request -> {
                 Advice why = joining.hint().within(self.node() + " has no cluster");

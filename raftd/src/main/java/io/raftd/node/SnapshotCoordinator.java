@@ -54,6 +54,7 @@ final class SnapshotCoordinator {
     private final Worker worker;
     private final SnapshotSender sender;
     private final SnapshotReceiver receiver;
+    private final FileUpload upload;
     private final SnapshotRetention retention;
     private final SnapshotPins pins = new SnapshotPins();
     private final SnapshotDamage damage = new SnapshotDamage();
@@ -90,7 +91,13 @@ final class SnapshotCoordinator {
     /** An immutable view of the state that will be written as a snapshot. */
     private record View(SnapshotPoint point, StateMachine.View state) {}
 
-    SnapshotCoordinator(Ports ports, Raft raft, AppliedState machine, SnapshotPolicy policy) {
+    SnapshotCoordinator(
+            Ports ports,
+            Raft raft,
+            AppliedState machine,
+            SnapshotPolicy policy,
+            FileUpload upload) {
+        this.upload = upload;
         this.ports = ports;
         this.raft = raft;
         this.machine = machine;
@@ -100,7 +107,7 @@ final class SnapshotCoordinator {
         retention = new SnapshotRetention(ports.snapshots(), worker);
         early = new EarlyReads(ports, waiting);
         sender = new SnapshotSender(ports, raft, damage);
-        receiver = new SnapshotReceiver(ports, raft, this::install, why -> problem = why);
+        receiver = new SnapshotReceiver(ports, raft, upload, this::install, why -> problem = why);
     }
 
     /**
@@ -165,6 +172,11 @@ final class SnapshotCoordinator {
 
     boolean isInDoubt() {
         return doubted != null && doubted.equals(raft.snapshot()) && !damage.covers(doubted);
+    }
+
+    /** Returns whether a chunk is being stored, or a received snapshot verified. */
+    boolean isStoring() {
+        return receiver.isStoring();
     }
 
     SnapshotDamage damage() {
@@ -285,6 +297,8 @@ final class SnapshotCoordinator {
         ready.chunkReads().forEach(sender::read);
         if (ready.chunk() != null && machine.isLoading()) {
             // The load rearranges the history's files. The leader sends the chunk again.
+            raft.staged(-1);
+        } else if (ready.chunk() != null && upload.excludes(ready.chunk().snapshot())) {
             raft.staged(-1);
         } else if (ready.chunk() != null) {
             receiver.stage(ready.chunk(), machine, () -> turnAt);

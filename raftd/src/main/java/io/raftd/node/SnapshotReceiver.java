@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * stores those of the history that follows it, and at last makes the snapshot durable. A node that
  * has applied nothing also builds the new state as the chunks arrive. Any other node keeps its old
  * state until the end, and its heap may not hold both.
+ *
+ * <p>For a {@link FileUpload}, the leader's chunks are empty, and the bytes are found in the file.
  */
 final class SnapshotReceiver {
     /** Failures that are further apart than this, in ns, are unrelated. */
@@ -36,6 +38,7 @@ final class SnapshotReceiver {
     private final SnapshotStore snapshots;
     private final Worker worker;
     private final Raft raft;
+    private final FileUpload upload;
     private final Consumer<Snapshot> stored;
     private final Consumer<String> problems;
     private @Nullable Incoming incoming;
@@ -86,10 +89,16 @@ final class SnapshotReceiver {
     /** The number of bytes received, and whether the snapshot is complete, valid and durable. */
     private record Staged(long bytes, boolean stored) {}
 
-    SnapshotReceiver(Ports ports, Raft raft, Consumer<Snapshot> stored, Consumer<String> problems) {
+    SnapshotReceiver(
+            Ports ports,
+            Raft raft,
+            FileUpload upload,
+            Consumer<Snapshot> stored,
+            Consumer<String> problems) {
         snapshots = ports.snapshots();
         worker = ports.worker(ports.background());
         this.raft = raft;
+        this.upload = upload;
         this.stored = stored;
         this.problems = problems;
     }
@@ -97,6 +106,10 @@ final class SnapshotReceiver {
     /** Returns the progress of the snapshot being received, or null if there is none. */
     NodeStatus.@Nullable SnapshotProgress progress(long now) {
         return incoming == null ? null : incoming.status(now);
+    }
+
+    boolean isStoring() {
+        return storing;
     }
 
     boolean isReceiving() {
@@ -154,6 +167,7 @@ final class SnapshotReceiver {
         latest = snapshot;
         installed = false;
         if (snapshot.equals(tooLarge)) {
+            upload.failed(snapshot, requireNonNull(failures).problem);
             failed(requireNonNull(failures).problem, clock.getAsLong());
             return;
         }
@@ -179,6 +193,7 @@ final class SnapshotReceiver {
                         stored.accept(snapshot);
                         return;
                     }
+                    upload.found(snapshot, staged.bytes);
                     restarts += incoming != null && staged.bytes < incoming.bytes ? 1 : 0;
                     incoming = sofar == null
                             ? new Incoming(
@@ -189,6 +204,7 @@ final class SnapshotReceiver {
                 failure -> {
                     storing = false;
                     worker.thread().execute(snapshots::endCheck);
+                    upload.failed(snapshot, FileProblem.reason(failure));
                     tooLarge = failure.getCause() instanceof StateTooLarge ? snapshot : null;
                     failed(
                             "cannot receive " + snapshot + ": " + FileProblem.reason(failure),

@@ -54,7 +54,8 @@ final class SnapshotSender {
         if (snapshot == null) {
             return null;
         }
-        long total = snapshot.bytes() + historyBytes.getOrDefault(peer.replica(), 0L);
+        long history = peer.fromFile() ? 0 : historyBytes.getOrDefault(peer.replica(), 0L);
+        long total = snapshot.bytes() + history;
         return new NodeStatus.SnapshotProgress(
                 snapshot, Math.min(total, peer.installedBytes()), total, null);
     }

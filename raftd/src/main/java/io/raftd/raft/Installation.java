@@ -1,6 +1,7 @@
 package io.raftd.raft;
 
 import io.raftd.raft.model.Snapshot;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A snapshot transfer to one peer (Raft dissertation 5.3). The leader streams chunks until a window
@@ -10,6 +11,8 @@ import io.raftd.raft.model.Snapshot;
  * <p>Each message says how far the leader has sent, and the answer repeats that. If the offset is
  * lower, chunks were lost. The leader then goes back, and probes with single chunks until the peer
  * has all that was sent.
+ *
+ * <p>If the peer gets the bytes from an operator's file, the leader sends only empty chunks.
  */
 final class Installation {
     /** On a fast link, a chunk is this fraction of the window. */
@@ -19,6 +22,9 @@ final class Installation {
 
     /** Whether an operator requested the transfer. */
     private final boolean wanted;
+
+    /** Until when the leader waits for the peer's file, in ns, or null if it sends the bytes. */
+    private @Nullable Long lapsesAt;
 
     private long offset;
 
@@ -41,6 +47,25 @@ final class Installation {
     Installation(Snapshot snapshot, boolean wanted) {
         this.snapshot = snapshot;
         this.wanted = wanted;
+    }
+
+    /** Returns the installation of a file, which lapses at a time in ns unless it is renewed. */
+    static Installation ofFile(Snapshot snapshot, long lapsesAt) {
+        Installation i = new Installation(snapshot, true);
+        i.renew(lapsesAt);
+        return i;
+    }
+
+    boolean isFromFile() {
+        return lapsesAt != null;
+    }
+
+    void renew(long until) {
+        lapsesAt = until;
+    }
+
+    boolean hasLapsed(long now) {
+        return lapsesAt != null && now - lapsesAt >= 0;
     }
 
     /**
@@ -86,6 +111,7 @@ final class Installation {
      */
     boolean beginRead(int windowBytes) {
         boolean due = !reading
+                && !isFromFile()
                 && next - offset < (probing ? 1 : windowBytes)
                 && (next < snapshot.bytes() || snapshot.isFollowedByHistory());
         reading |= due;

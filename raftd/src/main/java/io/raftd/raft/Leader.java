@@ -254,6 +254,9 @@ final class Leader implements Role {
         if (raft.diskSpace().isSpared(peer)) {
             return;
         }
+        if (p.awaitsFile() && transfers.isQuorumWithoutFiles()) {
+            return;
+        }
         while (p.next() <= log.lastIndex() && p.canStream(raft.settings().windowBytes())) {
             List<Entry> entries =
                     log.inMemory(p.next(), log.lastIndex(), raft.settings().maxAppendBytes());

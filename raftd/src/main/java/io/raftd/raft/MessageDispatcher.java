@@ -50,6 +50,10 @@ final class MessageDispatcher {
                 raft.role() instanceof Leader l
                         && m.term() == raft.term()
                         && l.transfers().installing(m);
+            case Message.SnapshotOffer m ->
+                raft.role() instanceof Leader l
+                        && m.term() == raft.term()
+                        && l.transfers().offered(m);
             case Message.LogLost m ->
                 raft.role() instanceof Leader l && m.term() == raft.term() && l.logLost(m);
             case Message.LogEnd m ->

@@ -2,7 +2,6 @@ package io.raftd.raft;
 
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param rebuilding whether the peer has lost its log and cannot vote yet
  * @param windowBytes the size of the entries sent to the peer and not yet acknowledged
  * @param installing the snapshot being sent to the peer, or null
+ * @param fromFile whether the peer gets the bytes of that snapshot from an operator's file
  * @param installedBytes how many bytes of the snapshot and its history the peer has received
  */
 public record PeerView(
@@ -27,6 +27,7 @@ public record PeerView(
         boolean rebuilding,
         long windowBytes,
         @Nullable Snapshot installing,
+        boolean fromFile,
         long installedBytes,
         Pace pace) {
     static PeerView of(ReplicaId replica, Progress p, long now, boolean active, long patience) {
@@ -40,6 +41,7 @@ public record PeerView(
                 p.isRebuilding(),
                 p.windowBytes(),
                 i == null ? null : i.snapshot(),
+                p.awaitsFile(),
                 i == null ? 0 : i.offset(),
                 p.pace(now, patience));
     }

@@ -196,6 +196,11 @@ final class Progress {
         return installation;
     }
 
+    /** Returns whether the peer is getting a confirmed snapshot from an operator's file. */
+    boolean awaitsFile() {
+        return installation != null && installation.isFromFile();
+    }
+
     void install(@Nullable Installation next) {
         installation = next;
     }

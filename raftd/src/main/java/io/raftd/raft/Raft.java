@@ -346,6 +346,32 @@ public final class Raft {
                 : SnapshotSendOutcome.NOT_LEADER;
     }
 
+    /** Sends a {@link Message.SnapshotOffer}. Returns false if this replica follows no leader. */
+    public boolean offerFile(Snapshot file) {
+        ReplicaId leader = role instanceof Follower f ? f.leader() : null;
+        if (leader != null) {
+            outbox.send(new Message.SnapshotOffer(self, leader, term, file));
+        }
+        return leader != null;
+    }
+
+    /** Returns whether this replica leads, and the peer needs the file and has no confirmation. */
+    public boolean couldUseFile(ReplicaId peer, Snapshot file) {
+        return role instanceof Leader l && l.transfers().couldUseFile(peer, file);
+    }
+
+    /**
+     * Lets a peer install a file, in place of any other transfer. The caller must have checked that
+     * the file ends with a committed entry of this log.
+     *
+     * @param patience how long to wait for the peer's next offer, in ns
+     */
+    public void confirmFile(ReplicaId peer, Snapshot file, long patience) {
+        if (role instanceof Leader l) {
+            l.transfers().confirmFile(peer, file, patience);
+        }
+    }
+
     /**
      * Starts or renews a {@link ForcedInstall}, and returns its state. Requires
      * {@link #canPropose}.
@@ -543,6 +569,11 @@ public final class Raft {
     /** Returns the term at {@code index}, which must be in [firstIndex - 1, lastIndex]. */
     public long termAt(long index) {
         return log.term(index);
+    }
+
+    /** Returns the checksum of the entry at {@code index}, or null if that requires a disk read. */
+    public @Nullable Integer checksumAt(long index) {
+        return log.crc(index);
     }
 
     /** Returns the log's newest configuration, which is in effect even while uncommitted. */

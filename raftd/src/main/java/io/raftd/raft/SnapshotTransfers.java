@@ -73,6 +73,50 @@ final class SnapshotTransfers {
         return SnapshotSendOutcome.IN_PROGRESS;
     }
 
+    /** Keeps the installation of a file alive. Returns false for a non-member. */
+    boolean offered(Message.SnapshotOffer m) {
+        Progress p = peers.get(m.from());
+        if (p != null && installsFile(p, m.snapshot())) {
+            requireNonNull(p.installation()).renew(raft.now() + raft.settings().electionTimeout());
+        }
+        return p != null;
+    }
+
+    private static boolean installsFile(Progress p, Snapshot file) {
+        Installation i = p.installation();
+        return i != null && i.isFromFile() && i.snapshot().equals(file);
+    }
+
+    /** See {@link Raft#couldUseFile}. A forced install must bring the leader's own state. */
+    boolean couldUseFile(ReplicaId peer, Snapshot file) {
+        Progress p = peers.get(peer);
+        return p != null
+                && p.match() < file.index()
+                && p.barrier() == Long.MAX_VALUE
+                && !installsFile(p, file);
+    }
+
+    /** See {@link Raft#confirmFile}. */
+    void confirmFile(ReplicaId peer, Snapshot file, long patience) {
+        Progress p = peers.get(peer);
+        if (p != null && installsFile(p, file)) {
+            requireNonNull(p.installation()).renew(raft.now() + patience);
+        } else if (p != null && couldUseFile(peer, file)) {
+            p.install(Installation.ofFile(file, raft.now() + patience));
+            ask(peer, file, 0);
+        }
+    }
+
+    /** Returns whether writes can commit although the peers that await a file get no entries. */
+    boolean isQuorumWithoutFiles() {
+        return Majority.reached(raft.configuration(), voter -> {
+            Progress p = peers.get(voter);
+            return leader.isPresent(voter)
+                    && !raft.diskSpace().isFull(voter)
+                    && (p == null || !p.awaitsFile());
+        });
+    }
+
     /** See {@link Raft#forceSnapshot}. */
     @Nullable
     ForcedInstall force(ReplicaId peer, long barrier) {
@@ -151,6 +195,7 @@ final class SnapshotTransfers {
     /** Emits an event if the peer's latest acknowledgement completed the transfer {@code i}. */
     void reportIfSent(ReplicaId peer, Progress p, @Nullable Installation i) {
         if (i != null
+                && !i.isFromFile()
                 && p.installation() == null
                 && p.match() >= i.snapshot().index()
                 && i.next() >= i.snapshot().bytes()) {
@@ -172,6 +217,10 @@ final class SnapshotTransfers {
     void tick(ReplicaId peer, Progress p) {
         tickForced(p);
         Installation i = p.installation();
+        if (i != null && i.hasLapsed(raft.now())) {
+            p.install(null);
+            return;
+        }
         if (i != null && !leader.isActive(p) && isOutdated(i)) {
             p.install(null);
         } else if (i != null && i.isStuck() && raft.outbox().isHardStateDurable()) {
@@ -184,9 +233,13 @@ final class SnapshotTransfers {
         return i.snapshot().index() + 1 < raft.log().firstIndex();
     }
 
-    /** Sends an empty chunk, which asks how many bytes the peer already has. */
+    /**
+     * Sends an empty chunk, which asks how many bytes the peer already has. For a file, it lies at
+     * the end, so that the peer installs the file without a history as soon as it is whole.
+     */
     private void ask(ReplicaId peer, Snapshot snapshot, long sent) {
-        send(peer, snapshot, 0, new byte[0], sent);
+        boolean file = requireNonNull(peers.get(peer)).awaitsFile();
+        send(peer, snapshot, file ? Math.max(snapshot.bytes(), sent) : 0, new byte[0], sent);
     }
 
     private void send(ReplicaId peer, Snapshot snapshot, long offset, byte[] bytes, long sent) {
@@ -251,6 +304,10 @@ final class SnapshotTransfers {
         if (p == null || i == null || !i.snapshot().equals(wanted.snapshot())) {
             return;
         }
+        if (i.isFromFile()) {
+            // The peer's file equals the snapshot that this leader had begun to send.
+            return;
+        }
         i.read();
         if (bytes == null) {
             p.install(null);
@@ -269,7 +326,7 @@ final class SnapshotTransfers {
         List<Snapshot> used = new ArrayList<>();
         for (Progress p : peers.values()) {
             Installation i = p.installation();
-            if (i != null) {
+            if (i != null && !i.isFromFile()) {
                 used.add(i.snapshot());
             }
         }

@@ -4,7 +4,7 @@ import io.raftd.protocol.wire.AuthChange;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Request;
-
+import io.raftd.protocol.wire.SnapshotUpload;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
@@ -28,6 +28,9 @@ public final class Actions {
             case RESTORE -> "snapshot restore " + words(request.getRestore().getStepCase());
             case SNAPSHOT_SEND ->
                 "snapshot install " + request.getSnapshotSend().getNode();
+            case SNAPSHOT_UPLOAD ->
+                (request.getSnapshotUpload().getStep() == SnapshotUpload.Step.PLAN ? "plan " : "")
+                        + "snapshot upload";
             case AUTH_CHANGE -> change(request.getAuthChange());
             default -> words(request.getOpCase());
         };

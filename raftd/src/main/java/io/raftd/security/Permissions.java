@@ -15,6 +15,7 @@ import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.ResponseOrBuilder;
+import io.raftd.protocol.wire.SnapshotUpload;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.text.Advice;
 import io.raftd.text.ShellWord;
@@ -86,6 +87,8 @@ public final class Permissions {
                     RESTART_NOTICE,
                     RESTORE,
                     SNAPSHOT_SEND,
+                    SNAPSHOT_CONFIRM,
+                    SNAPSHOT_UPLOAD,
                     INJECT_FAULTS -> AccessRole.ADMIN;
         };
     }
@@ -117,6 +120,8 @@ public final class Permissions {
         return neededFor(request, caller.accounts()) == AccessRole.ADMIN
                 && !request.hasAuthRead()
                 && !request.hasSnapshotRead()
+                && !request.hasSnapshotConfirm()
+                && request.getSnapshotUpload().getStep() != SnapshotUpload.Step.CONTINUE
                 && !caller.credentials().forwards();
     }
 

@@ -38,6 +38,7 @@ import io.raftd.server.admin.MembershipRequests;
 import io.raftd.server.admin.SnapshotRequests;
 import io.raftd.server.admin.StatusReport;
 import io.raftd.server.admin.TraceRequests;
+import io.raftd.server.admin.UploadRequests;
 import io.raftd.server.call.ClientRequest;
 import io.raftd.server.call.ClientRequest.Arrival;
 import io.raftd.server.call.ClientRequest.Kind;
@@ -204,6 +205,8 @@ public final class RequestDispatcher {
                     DIAGNOSE,
                     MESSAGES_READ,
                     SNAPSHOT_SEND,
+                    SNAPSHOT_CONFIRM,
+                    SNAPSHOT_UPLOAD,
                     EVENTS_READ,
                     TRACE_READ,
                     ACTIVITY_READ,
@@ -246,6 +249,10 @@ public final class RequestDispatcher {
                 arrival.answer(snapshots.list(report.node().snapshots().newest()));
             case SNAPSHOT_READ -> SnapshotRequests.read(arrival, request.getSnapshotRead(), inbox);
             case SNAPSHOT_SEND -> SnapshotRequests.send(arrival, request.getSnapshotSend(), inbox);
+            case SNAPSHOT_CONFIRM ->
+                UploadRequests.confirm(arrival, request.getSnapshotConfirm(), inbox);
+            case SNAPSHOT_UPLOAD ->
+                UploadRequests.upload(arrival, request.getSnapshotUpload(), body, inbox);
             case ARCHIVE_READ ->
                 archive.read(arrival, request.getArchiveRead(), report.node().log());
             case BACKUP_MADE -> recordBackup(arrival);

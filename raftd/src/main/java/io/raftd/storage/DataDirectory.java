@@ -209,7 +209,9 @@ public final class DataDirectory implements Storage, StorageRepair, StorageSpace
                 hardState,
                 snapshot,
                 summary,
-                directory.identity.get().rebuilding());
+                directory.identity.get().rebuilding(),
+                null,
+                cluster == null ? new SnapshotScan(disk, null).uploaded() : null);
         return new Opened(directory, recovered, List.copyOf(notes), state);
     }
 
@@ -248,7 +250,8 @@ public final class DataDirectory implements Storage, StorageRepair, StorageSpace
                         LogSummary.empty(0),
                         false,
                         new RecoveredState.Damage(
-                                Objects.requireNonNull(identity.cluster()), defect.toString())),
+                                Objects.requireNonNull(identity.cluster()), defect.toString()),
+                        null),
                 List.of(),
                 null);
     }

@@ -105,6 +105,7 @@ final class CallBacks {
         return message instanceof Message.AppendReply
                 || message instanceof Message.AppendRejected
                 || message instanceof Message.InstallReply
+                || message instanceof Message.SnapshotOffer
                 || message instanceof Message.LogLost
                 || message instanceof Message.ReadIndexRequest;
     }

@@ -221,6 +221,10 @@ final class MessageCodec {
                         .setOffset(m.offset())
                         .setSent(m.sent())
                         .setComplete(m.complete()));
+            case Message.SnapshotOffer m ->
+                wire.setInstallReply(InstallReply.newBuilder()
+                        .setSent(0)
+                        .setOffer(SnapshotCodec.encode(m.snapshot())));
             case Message.LogLost m -> wire.setLogLost(LogLost.newBuilder().setNonce(m.nonce()));
             case Message.LogEnd m ->
                 wire.setLogEnd(LogEnd.newBuilder().setNonce(m.nonce()).setLastIndex(m.lastIndex()));
@@ -372,6 +376,10 @@ final class MessageCodec {
         }
 
         private Message installReply(InstallReply m) {
+            if (m.hasOffer()) {
+                return new Message.SnapshotOffer(
+                        from, to, term, SnapshotCodec.decode(m.getOffer()));
+            }
             long index = number("index", m.getIndex());
             long snapshotTerm = number("snapshot term", m.getSnapshotTerm());
             long offset = number("offset", m.getOffset());

@@ -72,7 +72,7 @@ final class AccessRules {
             "transfer log_read log_verify change_members snapshot_take snapshot_read restore"
                     + " snapshot_send archive_read.snapshot archive_read.log backup_made diagnose"
                     + " messages_read inject_faults member_moved restart_notice"
-                    + " auth_read auth_change"
+                    + " auth_read auth_change snapshot_confirm snapshot_upload"
                     + " Snapshot Defragment Hash HashKV AuthEnable AuthDisable AuthStatus UserAdd"
                     + " UserGet UserList UserDelete UserChangePassword UserGrantRole UserRevokeRole"
                     + " RoleAdd RoleGet RoleList RoleDelete RoleGrantPermission"

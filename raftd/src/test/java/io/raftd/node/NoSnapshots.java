@@ -8,6 +8,7 @@ import io.raftd.raft.model.SnapshotPoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot store for tests that need no snapshots. Every read and write throws IOException. */
@@ -53,6 +54,12 @@ public class NoSnapshots implements SnapshotStore {
 
     @Override
     public void check(Snapshot snapshot, StateMachine reader, boolean keep) {}
+
+    @Override
+    public boolean keepStaged(Snapshot snapshot, UUID cluster, StateMachine reader)
+            throws IOException {
+        throw none();
+    }
 
     @Override
     public void endCheck() {}

@@ -61,7 +61,11 @@ class SnapshotCoordinatorTest {
     private final Raft n1 = core(N1);
     private final AppliedState machine = new AppliedState(own, 0);
     private final SnapshotCoordinator coordinator = new SnapshotCoordinator(
-            ports.ports(snapshots, own), n1, machine, SnapshotPolicy.DEFAULT);
+            ports.ports(snapshots, own),
+            n1,
+            machine,
+            SnapshotPolicy.DEFAULT,
+            new FileUpload(N1.node(), null, ports.ports(snapshots, own), SECOND, 0));
     private @Nullable Write unwritten;
     private long time;
 

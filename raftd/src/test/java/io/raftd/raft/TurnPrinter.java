@@ -144,6 +144,7 @@ final class TurnPrinter {
                         + m.offset() + ": " + m.bytes().length;
             case Message.InstallReply m ->
                 " snapshot" + at(m.index(), m.snapshotTerm()) + " to byte " + m.offset();
+            case Message.SnapshotOffer m -> " " + m.snapshot();
             case Message.TimeoutNow _ -> "";
             // The high bits of the context are random.
             case Message.ReadIndexRequest m -> " context " + (int) m.context();

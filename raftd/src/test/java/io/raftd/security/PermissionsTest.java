@@ -67,7 +67,8 @@ class PermissionsTest {
                 "",
                 "secret",
                 MONITOR + READ + SAVE + WRITE + " transfer log_read log_verify change_members"
-                        + " restore snapshot_send inject_faults member_moved"
+                        + " restore snapshot_send snapshot_confirm snapshot_upload"
+                        + " inject_faults member_moved"
                         + " restart_notice diagnose messages_read auth_change");
     }
 

@@ -52,6 +52,7 @@ final class MessageInvariants {
             case Message.AppendReply m -> appendReply(m);
             case Message.InstallSnapshot _, Message.LogEnd _ ->
                 invariants.entryTree().leads(message.term(), message.from());
+            case Message.SnapshotOffer _ -> {}
             case Message.AppendRejected _, Message.InstallReply _, Message.TimeoutNow _ -> {}
             case Message.ReadIndexRequest _, Message.ReadIndexReply _, Message.LogLost _ -> {}
         }

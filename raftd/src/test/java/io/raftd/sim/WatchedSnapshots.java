@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,6 +85,12 @@ final class WatchedSnapshots implements SnapshotStore {
     @Override
     public void check(Snapshot snapshot, StateMachine reader, boolean keep) throws IOException {
         snapshots.check(snapshot, reader, keep);
+    }
+
+    @Override
+    public boolean keepStaged(Snapshot snapshot, UUID cluster, StateMachine reader)
+            throws IOException {
+        return snapshots.keepStaged(snapshot, cluster, reader);
     }
 
     @Override

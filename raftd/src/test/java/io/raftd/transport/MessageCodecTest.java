@@ -14,9 +14,13 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
+import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.raft.model.TransferCause;
 import io.raftd.raft.model.VoteReason;
 import io.raftd.transport.wire.PeerMessage;
@@ -51,6 +55,21 @@ class MessageCodecTest {
                         new Message.AppendReply(A, B, 7, 12, 99, true, 100),
                         new Message.AppendRejected(A, B, 7, 12, 11, 5, 99),
                         new Message.AppendRejected(A, B, 7, 12, 11, 5, 99, true),
+                        new Message.SnapshotOffer(
+                                A,
+                                B,
+                                7,
+                                new Snapshot(
+                                        new SnapshotPoint(
+                                                12,
+                                                6,
+                                                -5,
+                                                1000,
+                                                2000,
+                                                1,
+                                                Configuration.of(List.of(new Member(A, "a:7001")))),
+                                        500,
+                                        "ab".repeat(32))),
                         new Message.LogLost(A, B, 7, 0x1122334455667788L),
                         new Message.LogEnd(A, B, 7, 0x1122334455667788L, 12),
                         timeoutNow(A, B, 7),

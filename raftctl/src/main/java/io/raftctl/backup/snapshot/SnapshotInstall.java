@@ -48,6 +48,9 @@ final class SnapshotInstall {
     private final TransferWatch transfer = new TransferWatch();
     private long reached = -1;
 
+    /** The size of the latest transfer, which counts the history that follows the snapshot. */
+    private long transferBytes;
+
     /** What has become of the member's state. */
     enum Outcome {
         /** It had all entries of the snapshot, so nothing was sent. */
@@ -56,10 +59,13 @@ final class SnapshotInstall {
         /** It got the entries from the log before the snapshot had arrived. */
         OVERTAKEN,
         /** It has all entries now, but does not say how it got them. */
-        CAUGHT_UP
+        CAUGHT_UP,
+        /** It is no member yet, and keeps a file until it is added. */
+        KEPT
     }
 
-    record Result(Outcome outcome, SnapshotInfo snapshot) {}
+    /** {@code historyBytes} is 0 if no history was seen to follow the snapshot. */
+    record Result(Outcome outcome, SnapshotInfo snapshot, long historyBytes) {}
 
     SnapshotInstall(Globals globals, ClusterProbe probe, NodeView member, Job job) {
         this.globals = globals;
@@ -72,7 +78,7 @@ final class SnapshotInstall {
     Result catchUp() {
         SnapshotSent sent = sendNewest();
         if (sent.getUnchanged()) {
-            return new Result(Outcome.UNCHANGED, sent.getSnapshot());
+            return result(Outcome.UNCHANGED, sent.getSnapshot());
         }
         globals.invocation().changed();
         long first = sent.getSnapshot().getIndex();
@@ -80,7 +86,19 @@ final class SnapshotInstall {
             // A new leader sends its own newest snapshot.
             sent = sendNewest();
         }
-        return new Result(outcome(awaitResult(), first), sent.getSnapshot());
+        return result(outcome(awaitResult(), first), sent.getSnapshot());
+    }
+
+    /** Waits until a member that has reached a file's index has also loaded its new state. */
+    Outcome awaitFile(SnapshotInfo file) {
+        TransferReport report = awaitResult();
+        return report.getIndex() == file.getIndex()
+                ? outcome(report, file.getIndex())
+                : Outcome.CAUGHT_UP;
+    }
+
+    private Result result(Outcome outcome, SnapshotInfo snapshot) {
+        return new Result(outcome, snapshot, Math.max(0, transferBytes - snapshot.getBytes()));
     }
 
     /** Has the leader send its newest snapshot. A leader without any takes one first. */
@@ -137,7 +155,7 @@ final class SnapshotInstall {
             sent = demand(leader, sent.getBarrier());
         }
         awaitResult();
-        return new Result(Outcome.INSTALLED, sent.getSnapshot());
+        return result(Outcome.INSTALLED, sent.getSnapshot());
     }
 
     /** Follows no redirect, because the next leader's state may be the wrong one. */
@@ -221,6 +239,9 @@ final class SnapshotInstall {
         TransferWatch.Activity activity = TransferWatch.activity(view, now);
         if (activity != null) {
             activity.show(job.progress());
+        }
+        if (now != null && now.transfer() != null) {
+            transferBytes = now.transfer().totalBytes();
         }
         if (transfer.hasAdvanced(view, now)) {
             job.advanced();

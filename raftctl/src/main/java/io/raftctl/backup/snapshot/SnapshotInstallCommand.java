@@ -6,6 +6,7 @@ import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Flag;
 import io.raftctl.cli.Job;
+import io.raftctl.cli.Option;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
@@ -14,23 +15,33 @@ import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.cluster.view.NodeView;
+import io.raftctl.storage.files.RewindableFile;
+import io.raftctl.storage.files.SnapshotFile;
+import io.raftctl.storage.past.SnapshotArgument;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code raftctl snapshot install}: makes the leader send its newest snapshot to a member, and
  * waits until the member has caught up to that snapshot or, with {@code --force}, has installed it.
+ * With {@code --from}, a {@link FileInstall} does the work.
  */
 final class SnapshotInstallCommand extends Verb {
     private final Value<String> name =
-            syntax.text("ID", "id or address of the member").required();
+            syntax.text("ID", "id or address of the node").required();
+    private final Option<Path> from = syntax.path("--from FILE", """
+            take the snapshot from this file, DIR/ for the newest backup there, or - for stdin
+            """);
     private final Flag force =
             syntax.flag("--force", "install a snapshot even if the node needs none");
     private final Flag dryRun = SharedOptions.dryRun(syntax);
@@ -38,13 +49,20 @@ final class SnapshotInstallCommand extends Verb {
 
     SnapshotInstallCommand() {
         super(Effect.CHANGES_CLUSTER, """
-                Send the leader's snapshot to a node
+                Install the leader's snapshot, or a file, on a node
                 Waits until the node has all entries that the snapshot covers. Prints 'unchanged' if
                 it has them already. A leader that has no snapshot takes one first.
                 With --force, the node replaces its state with a new snapshot, whatever its
                 lag. That cures a node whose data differs from the others'. It keeps its log and its
                 vote, but its clients wait until the snapshot has arrived.
-                To put a backup file into a cluster, use 'raftctl snapshot restore'.
+                With --from, raftctl uploads a backup of this cluster, and the leader sends only the
+                log after it. The leader must confirm the file first, and must still have that log.
+                The node may be a member that is behind, or one that waits to join and installs the
+                file when it is added. The command waits for a member that is down.
+                To replace the keys of the whole cluster, use 'raftctl snapshot restore'.
+                Exit code 6: the file is too old, or is not from this cluster.
+                Exit code 9: the file is damaged.
+                $ raftctl snapshot install n4 --from seed.snap
                 $ raftctl snapshot install n3 --force
                 $ raftctl snapshot install n3 -o json
                 """);
@@ -54,6 +72,10 @@ final class SnapshotInstallCommand extends Verb {
     protected void run() {
         if (name.get().endsWith(".snap") && new File(name.get()).isFile()) {
             throw notABackup();
+        }
+        if (from.get() != null) {
+            installFile(from.get());
+            return;
         }
         try (ClusterProbe probe = new ClusterProbe(globals())) {
             ClusterView view = probe.view(Inquiry.STATUS);
@@ -88,6 +110,24 @@ final class SnapshotInstallCommand extends Verb {
         }
     }
 
+    private void installFile(Path path) {
+        if (force.isSet()) {
+            throw Failure.usage(
+                            "--force cannot be used with --from, because a node never goes back to a file")
+                    .withNext("omit one of them");
+        }
+        try (RewindableFile opened = SnapshotArgument.resolved(globals(), path).open(globals());
+                ClusterProbe probe = new ClusterProbe(globals())) {
+            try {
+                CarriedSnapshot file = new CarriedSnapshot(opened);
+                new FileInstall(globals(), probe, file, stallTimeout.get(), dryRun.isSet())
+                        .run(name.get());
+            } catch (IOException e) {
+                throw opened.input().unreadable(SnapshotFile.KIND, e);
+            }
+        }
+    }
+
     private void printPlan(ClusterProbe probe, CheckedLeader leader, NodeView member) {
         String node = member.name();
         String doubt = leader.findWithoutAsking();
@@ -114,12 +154,21 @@ final class SnapshotInstallCommand extends Verb {
         if (force.isSet() && doubt != null) {
             lines.add(doubt);
         }
-        print(Document.lines(
+        print(plan(lines, node, sends, leader.name(), force.isSet() ? doubt : null));
+    }
+
+    static Document plan(
+            List<String> lines,
+            String node,
+            boolean changes,
+            @Nullable String leader,
+            @Nullable String warning) {
+        return Document.lines(
                 lines,
                 json -> json.put("node", node)
-                        .change(true, sends)
-                        .put("leader", leader.name())
-                        .put("warning", force.isSet() ? doubt : null)));
+                        .change(true, changes)
+                        .put("leader", leader)
+                        .put("warning", warning));
     }
 
     /** A leader without a snapshot would take one of all that it has applied. */
@@ -141,7 +190,7 @@ final class SnapshotInstallCommand extends Verb {
         return new Failure(
                         ErrorCode.NOT_FOUND,
                         "'" + name.get() + "' is a file, but 'snapshot install' takes a member")
-                .withNext(restore(name.get()));
+                .withNext(installOnOne(name.get()), restore(name.get()));
     }
 
     @Override
@@ -149,10 +198,7 @@ final class SnapshotInstallCommand extends Verb {
         return arguments.stream()
                 .filter(word -> isFile(word) && !new File(word, "identity").exists())
                 .findFirst()
-                .map(file -> List.of(
-                        Step.note(
-                                "a node takes a snapshot only from the leader, never from a file"),
-                        restore(file)))
+                .map(file -> List.of(installOnOne(file), restore(file)))
                 .orElse(List.of());
     }
 
@@ -160,20 +206,32 @@ final class SnapshotInstallCommand extends Verb {
         return word.endsWith(".snap") || word.contains("/") || new File(word).exists();
     }
 
-    private static Step restore(String file) {
+    private static Step installOnOne(String file) {
+        return Step.note("to install it on one node:")
+                .command("snapshot", "install", "ID", "--from", file);
+    }
+
+    static Step restore(String file) {
         return Step.note("to restore a backup into the whole cluster:")
                 .command("snapshot", "restore", file);
     }
 
-    private static Document document(String node, Result result) {
+    static Document document(String node, Result result) {
         SnapshotInfo snapshot = result.snapshot();
         Outcome outcome = result.outcome();
         String caughtUp = node + " has all entries up to index " + snapshot.getIndex();
+        String size = Phrases.size(snapshot.getBytes())
+                + (result.historyBytes() == 0
+                        ? ""
+                        : ", plus " + Phrases.size(result.historyBytes()) + " of history");
         String line = switch (outcome) {
             case UNCHANGED -> "unchanged";
             case INSTALLED ->
-                node + " has installed the snapshot at index " + snapshot.getIndex() + " ("
-                        + Phrases.size(snapshot.getBytes()) + ")";
+                node + " has installed the snapshot at index " + snapshot.getIndex() + " (" + size
+                        + ")";
+            case KEPT ->
+                node + " keeps the snapshot at index " + snapshot.getIndex() + " (" + size
+                        + ") until it is added";
             case OVERTAKEN -> caughtUp + ", from the log; it has installed no snapshot";
             case CAUGHT_UP -> caughtUp;
         };

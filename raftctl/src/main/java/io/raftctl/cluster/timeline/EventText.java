@@ -76,6 +76,10 @@ public final class EventText {
             case SNAPSHOT_SENT ->
                 "to " + field(e, "to") + ", " + upTo(e)
                         + (bytes == null ? "" : ", " + Phrases.size(bytes));
+            case SNAPSHOT_UPLOADED ->
+                upTo(e)
+                        + (bytes == null ? "" : ", " + Phrases.size(bytes))
+                        + optional(", from ", e, "who");
             case SNAPSHOT_INSTALLED, LOG_REBUILT -> upTo(e);
             case LOG_TRUNCATED -> "index " + field(e, "from") + " to " + field(e, "to");
             case ENTRIES_LOST ->
@@ -134,6 +138,7 @@ public final class EventText {
             case REMOVED -> "was removed from the cluster";
             case SNAPSHOT_TAKEN -> "took a snapshot " + upTo(e);
             case SNAPSHOT_SENT -> "sent a snapshot " + of(e);
+            case SNAPSHOT_UPLOADED -> "was given a snapshot file " + of(e);
             case SNAPSHOT_INSTALLED -> "received a snapshot " + upTo(e);
             case LOG_REBUILT -> "rebuilt its log " + upTo(e);
             case LOG_TRUNCATED -> "dropped uncommitted entries, " + of(e);

@@ -2,6 +2,7 @@ package io.raftctl.storage.files;
 
 import io.raftctl.storage.DamageException;
 import io.raftctl.storage.DirectoryException;
+import io.raftd.files.ByteMeters;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import java.io.Closeable;
@@ -101,9 +102,13 @@ public final class RewindableFile implements Closeable {
 
     /** Returns the uncompressed content from its first byte. The caller must not close it. */
     public InputStream rewind() throws IOException {
+        return rewind(input.meters());
+    }
+
+    /** Works like {@link #rewind()}, but reports the progress to these meters. */
+    public InputStream rewind(ByteMeters meters) throws IOException {
         InputStream stored = Channels.newInputStream(channel.position(0));
-        return Gzip.unpacked(
-                input.name(), input.meters().reading(input.name(), channel.size(), stored));
+        return Gzip.unpacked(input.name(), meters.reading(input.name(), channel.size(), stored));
     }
 
     /** Returns the error for a file whose content differs between two reads. */

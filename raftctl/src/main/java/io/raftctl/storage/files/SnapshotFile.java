@@ -279,6 +279,16 @@ public final class SnapshotFile {
         }
     }
 
+    /** Returns the file's header as it is stored. */
+    public byte[] encodedHeader() {
+        return header().encode();
+    }
+
+    /** See {@link StateReader#hasEmptyHistory}. */
+    public boolean hasEmptyHistory() {
+        return state.hasEmptyHistory();
+    }
+
     SnapshotHeader header() {
         return reader.header();
     }

@@ -16,7 +16,7 @@ public final class SnapshotArgument {
     private @Nullable Path newest;
 
     /** Returns the argument for a path, which may be that of a directory of backups. */
-    static SnapshotArgument resolved(Globals globals, Path path) {
+    public static SnapshotArgument resolved(Globals globals, Path path) {
         SnapshotArgument argument = new SnapshotArgument(() -> path);
         argument.resolveDirectory(globals);
         return argument;

@@ -136,6 +136,19 @@ class SnapshotInstallCommandTest {
     }
 
     @Test
+    void explainsTheSizeThatTheProgressHasShown() {
+        SnapshotTransfer.Builder withHistory = SnapshotTransfer.newBuilder().setTotalBytes(1900);
+        reporting(status -> status.getNode().equals("n3")
+                ? status.setTransfer(withHistory)
+                        .setTransferReport(ended("installed").setIndex(150))
+                : status);
+        cluster.lag(cluster.node(3), 10);
+
+        assertThat(cluster.cli().run("snapshot", "install", "n3").out())
+                .contains("plus 900 B of history");
+    }
+
+    @Test
     void claimsNothingThatTheMemberDoesNotReport() {
         cluster.lag(cluster.node(3), 10);
         Result result = cluster.cli().run("snapshot", "install", "n3", "-o", "json");

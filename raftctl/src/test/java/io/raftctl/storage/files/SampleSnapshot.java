@@ -2,7 +2,10 @@ package io.raftctl.storage.files;
 
 import io.raftd.kv.BulkState;
 import io.raftd.kv.KeyValueStore;
+import io.raftd.kv.command.MvccCommand;
+import io.raftd.node.port.StateMachine.View;
 import io.raftd.protocol.wire.SnapshotInfo;
+import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Snapshot;
@@ -16,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Function;
 
 /**
  * A snapshot for tests, made by applying a {@link SampleLog}.
@@ -28,30 +32,46 @@ public record SampleSnapshot(SnapshotInfo info, byte[] bytes) {
         return of(new SampleLog(new UUID(3, 3)));
     }
 
+    /** Returns the backup of a node that has lost its files, which leaves out the history. */
+    public static SampleSnapshot fromMemory() {
+        Configuration members = end(new SampleLog(new UUID(3, 3))).configuration();
+        SampleLog log = new SampleLog(members.atLevel(Configuration.BASE_LEVEL));
+        log.command(new MvccCommand.TrimHistory(1));
+        log.put("k", "v");
+        return of(log, end(log), KeyValueStore::viewOfMemory);
+    }
+
     /** Returns a snapshot of the state after the whole log. */
     public static SampleSnapshot of(SampleLog log) {
+        return of(log, end(log));
+    }
+
+    private static SnapshotPoint end(SampleLog log) {
         List<Entry> entries = log.entries();
         Entry last = entries.getLast();
-        return of(
-                log,
-                new SnapshotPoint(
-                        last.index(),
-                        last.term(),
-                        last.crc(),
-                        last.clusterTimeMs(),
-                        last.wallTimeMs(),
-                        1,
-                        ConfigurationCodec.decode(entries.get(0).payload())));
+        return new SnapshotPoint(
+                last.index(),
+                last.term(),
+                last.crc(),
+                last.clusterTimeMs(),
+                last.wallTimeMs(),
+                1,
+                ConfigurationCodec.decode(entries.get(0).payload()));
     }
 
     /** Returns a snapshot of the state after the whole log, with {@code point} in its header. */
     static SampleSnapshot of(SampleLog log, SnapshotPoint point) {
+        return of(log, point, KeyValueStore::view);
+    }
+
+    private static SampleSnapshot of(
+            SampleLog log, SnapshotPoint point, Function<KeyValueStore, View> view) {
         KeyValueStore store = new KeyValueStore();
         log.entries().forEach(store::apply);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
             SnapshotWriter writer = new SnapshotWriter(bytes, SampleLog.CLUSTER, point);
-            store.view().writeTo(writer);
+            view.apply(store).writeTo(writer);
             Snapshot snapshot = writer.end();
             return new SampleSnapshot(info(snapshot), bytes.toByteArray());
         } catch (IOException e) {

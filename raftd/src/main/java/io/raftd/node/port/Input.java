@@ -153,6 +153,39 @@ public sealed interface Input {
     record ForceSnapshot(String node, @Nullable UUID disk, long barrier, Reply<ForcedInstall> reply)
             implements Request {}
 
+    /**
+     * Asks the leader whether a member could go on from a snapshot file of some cluster.
+     *
+     * @param member the member whose offer of that file the leader is to wait for, or null
+     */
+    record ConfirmSnapshot(
+            UUID cluster, Snapshot file, @Nullable String member, Reply<Snapshot> reply)
+            implements Request {}
+
+    /**
+     * A step in the upload of a snapshot file. A node that waits to be added takes it too.
+     *
+     * @param offset where {@code bytes} belong. They are dropped unless the node has all before.
+     */
+    record UploadSnapshot(
+            UUID cluster,
+            Snapshot file,
+            Step step,
+            long offset,
+            byte[] bytes,
+            Reply<UploadStatus> reply)
+            implements Input {
+        /** What the request asks for. */
+        public enum Step {
+            /** Only asks whether the node would take the file. */
+            PLAN,
+            /** Makes the node expect the file, in place of any other. */
+            BEGIN,
+            /** Brings bytes, or none. It is refused with NOT_FOUND if the upload has lapsed. */
+            CONTINUE
+        }
+    }
+
     /** A member reports that a committed configuration has removed this replica. */
     record Removed(String byWhom) implements ForMember {}
 

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *     has acknowledged.
  * @param damage what keeps a member from using its log, or null. Such a node has no cluster and no
  *     log until {@link StorageRepair#rebuild}.
+ * @param uploaded the file that a node without a cluster keeps until it is added, or null
  */
 public record RecoveredState(
         ReplicaId self,
@@ -28,7 +29,8 @@ public record RecoveredState(
         @Nullable Snapshot snapshot,
         LogSummary log,
         boolean rebuilding,
-        @Nullable Damage damage) {
+        @Nullable Damage damage,
+        @Nullable Snapshot uploaded) {
     /** The cluster of a damaged data directory, and its first defect. */
     public record Damage(UUID cluster, String defect) {}
 
@@ -39,7 +41,7 @@ public record RecoveredState(
             @Nullable Snapshot snapshot,
             LogSummary log,
             boolean rebuilding) {
-        this(self, cluster, hardState, snapshot, log, rebuilding, null);
+        this(self, cluster, hardState, snapshot, log, rebuilding, null, null);
     }
 
     /** Returns whether the data directory belongs to a cluster, damaged or not. */

@@ -4,6 +4,7 @@ import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
 import java.io.IOException;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,6 +77,14 @@ public interface SnapshotStore {
      * @param keep whether the heap is free to keep the state for {@link #load}
      */
     void check(Snapshot snapshot, StateMachine reader, boolean keep) throws IOException;
+
+    /**
+     * Verifies a completely received snapshot of a cluster that this node has yet to join, and
+     * makes the bytes durable. If verification fails, discards them and returns false.
+     *
+     * @throws StateTooLarge if {@link #load} would
+     */
+    boolean keepStaged(Snapshot snapshot, UUID cluster, StateMachine reader) throws IOException;
 
     /** Frees what {@link #check} holds. The stored bytes stay. */
     void endCheck();

@@ -146,7 +146,11 @@ public sealed interface Event {
      */
     record LogTruncated(long term, long from, long to) implements Event {}
 
-    /** This node installed a snapshot from the leader. */
+    /** This node has got the last byte of a caller's snapshot file. The core never reports this. */
+    record SnapshotUploaded(long term, @Nullable String caller, Snapshot snapshot)
+            implements Event {}
+
+    /** This node installed a snapshot that the leader has sent or confirmed. */
     record SnapshotInstalled(long term, long index, long snapshotTerm) implements Event {}
 
     /** This node took a snapshot of its state at {@code index}. */

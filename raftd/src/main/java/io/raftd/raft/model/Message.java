@@ -206,6 +206,14 @@ public sealed interface Message {
             boolean complete)
             implements Message {}
 
+    /**
+     * Reports that the sender is getting a snapshot from an operator's file. If the leader has
+     * committed the snapshot's last entry, it confirms that with empty {@link InstallSnapshot}
+     * messages, and sends no snapshot of its own while the offer is repeated.
+     */
+    record SnapshotOffer(ReplicaId from, ReplicaId to, long term, Snapshot snapshot)
+            implements Message {}
+
     /** Asks the target of a leadership transfer to start an election immediately (3.10). */
     record TimeoutNow(ReplicaId from, ReplicaId to, long term, TransferCause cause)
             implements Message {}

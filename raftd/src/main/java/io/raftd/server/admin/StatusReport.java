@@ -410,7 +410,7 @@ public final class StatusReport {
         return wire.build();
     }
 
-    private static SnapshotTransfer pass(SnapshotWork work) {
+    static SnapshotTransfer pass(SnapshotWork work) {
         return SnapshotTransfer.newBuilder()
                 .setKind(work.step().word())
                 .setDoneBytes(work.doneBytes())

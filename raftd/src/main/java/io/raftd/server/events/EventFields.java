@@ -172,6 +172,12 @@ final class EventFields {
                         .put("index", e.index())
                         .put("snapshotTerm", e.snapshotTerm())
                         .put("sizeBytes", e.bytes());
+            case Event.SnapshotUploaded e ->
+                new EventFields(EventType.SNAPSHOT_UPLOADED, e.term())
+                        .put("who", e.caller())
+                        .put("index", e.snapshot().index())
+                        .put("snapshotTerm", e.snapshot().term())
+                        .put("sizeBytes", e.snapshot().bytes());
             case Event.SnapshotInstalled e ->
                 new EventFields(EventType.SNAPSHOT_INSTALLED, e.term())
                         .put("index", e.index())

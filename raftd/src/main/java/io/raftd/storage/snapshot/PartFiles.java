@@ -69,7 +69,7 @@ final class PartFiles {
         fsyncPart(part);
     }
 
-    private void fsyncPart(String part) throws IOException {
+    void fsyncPart(String part) throws IOException {
         trustedPart = null;
         try {
             files.fsync(part);
@@ -121,7 +121,12 @@ final class PartFiles {
     }
 
     private List<String> parts() throws IOException {
-        return files.list(DirectoryLayout.SNAPSHOTS).stream()
+        return among(files.list(DirectoryLayout.SNAPSHOTS));
+    }
+
+    /** Returns the files of partly received snapshots in a directory listing. */
+    static List<String> among(List<String> names) {
+        return names.stream()
                 .filter(name -> PART_NAME.matcher(name).matches())
                 .map(name -> DirectoryLayout.SNAPSHOTS + "/" + name)
                 .toList();

@@ -385,6 +385,26 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     }
 
     @Override
+    public synchronized boolean keepStaged(Snapshot snapshot, UUID of, StateMachine reader)
+            throws IOException {
+        checkOpen();
+        String part = PartFiles.part(snapshot);
+        ArrivalCheck once = new ArrivalCheck(snapshot, of, reader, false, source(part), meter);
+        try {
+            once.follow(Math.min(files.size(part), snapshot.bytes()));
+            if (!once.isLoadable()) {
+                files.delete(part);
+                return false;
+            }
+        } finally {
+            once.cancel();
+        }
+        parts.fsyncPart(part);
+        files.fsyncDirectory(DirectoryLayout.SNAPSHOTS);
+        return true;
+    }
+
+    @Override
     public synchronized void endCheck() {
         if (arrival != null) {
             arrival.cancel();

@@ -75,7 +75,8 @@ public record SnapshotHeader(UUID cluster, SnapshotPoint point) {
         return file(point.index(), point.term());
     }
 
-    byte[] encode() {
+    /** Returns the bytes with which the file begins. */
+    public byte[] encode() {
         byte[] configuration = ConfigurationCodec.encode(point.configuration());
         ByteBuffer b = ByteBuffer.allocate(FIXED + configuration.length);
         b.putLong(0, MAGIC).putInt(8, VERSION);
@@ -111,7 +112,10 @@ public record SnapshotHeader(UUID cluster, SnapshotPoint point) {
      *
      * @throws IllegalArgumentException if the header is invalid
      */
-    static SnapshotHeader decode(byte[] bytes) {
+    public static SnapshotHeader decode(byte[] bytes) {
+        if (bytes.length < FIXED) {
+            throw new IllegalArgumentException("a header of only " + bytes.length + " bytes");
+        }
         ByteBuffer b = ByteBuffer.wrap(bytes);
         int stored = b.getInt(CRC_AT);
         int actual = crc(bytes);

@@ -88,6 +88,22 @@ public final class SnapshotScan {
         return all;
     }
 
+    /** Returns the snapshot of a {@code .part} file that is whole and intact, or null. */
+    public @Nullable Snapshot uploaded() {
+        for (String part : PartFiles.among(disk.list(DirectoryLayout.SNAPSHOTS))) {
+            try {
+                return new SnapshotReader(input(part)).end();
+            } catch (DamagedSnapshotException unfinished) {
+                // Another upload can go on with it.
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            } finally {
+                disk.release(part);
+            }
+        }
+        return null;
+    }
+
     public static Defect leftover(String file) {
         return new Defect(Kind.LEFTOVER, file, 0, "a snapshot that was not finished");
     }
