@@ -38,7 +38,7 @@ record CarriedFile(UUID cluster, Snapshot snapshot, byte[] bytes) {
     static @Nullable CarriedFile from(SimNode node) {
         NodeStatus status = node.status();
         Snapshot newest = status == null ? null : status.snapshots().newest();
-        if (newest == null || status.cluster() == null) {
+        if (status == null || newest == null || status.cluster() == null) {
             return null;
         }
         byte[] bytes = node.files().image().get(SnapshotHeader.file(newest.index(), newest.term()));
