@@ -39,9 +39,15 @@ spec:
           containers:
             - name: backup
               image: registry.example.com/raftd
+              env:
+                - name: NAMESPACE
+                  valueFrom:
+                    fieldRef: {fieldPath: metadata.namespace}
+                - name: DOMAIN
+                  value: raftd.$(NAMESPACE).svc
               command: [raftctl]
               args:
-                - --endpoints=raftd-client:7001
+                - --endpoints=raftd-0.$(DOMAIN):7001,raftd-1.$(DOMAIN):7001,raftd-2.$(DOMAIN):7001
                 - --tls=/etc/raftd/tls
                 - snapshot
                 - save
