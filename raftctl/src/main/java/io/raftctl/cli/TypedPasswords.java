@@ -24,7 +24,10 @@ public final class TypedPasswords {
         List<String> shown = new ArrayList<>();
         String before = "";
         for (String word : words) {
-            boolean afterVerb = shown.contains("user") && before.matches("add|passwd");
+            boolean afterVerb = shown.contains("user")
+                    && (shown.contains("add") || shown.contains("passwd"))
+                    && !before.matches("-e|--endpoints")
+                    && !word.startsWith("-");
             boolean login = before.equals("--user") || word.startsWith("--user=");
             shown.add(afterVerb || login ? name(word) : word);
             before = word;
@@ -34,6 +37,7 @@ public final class TypedPasswords {
 
     /** Returns whether a line may have a password, even if the line is not valid. */
     public static boolean mayOccurIn(String line) {
-        return line.matches("(?s).*(-user\\b.*:|\\buser\\s+(add|passwd)\\b.*:|-password[= ]).*");
+        return line.matches(
+                "(?s).*(-user\\b.*:|\\buser\\b.*\\b(add|passwd)\\b.*:|-password[= ]).*");
     }
 }

@@ -132,7 +132,8 @@ class LoginOptionsTest {
                 "--user=bob:s3cret kv put a=b",
                 "--user bob:s3cret --timeout 50ms member list",
                 "status --password=s3cret",
-                "user add bob:s3cret --dry-rum"
+                "user add bob:s3cret --dry-rum",
+                "user -q add --dry-rum bob:s3cret"
             })
     void neitherAnErrorNorTheHistoryRepeatsAPassword(String line) {
         assertThat(cli.run(line.split(" ", -1)).err()).contains("next:").doesNotContain("s3cret");

@@ -31,6 +31,12 @@ final class SnapshotTransfers {
     private final Leader leader;
     private final Map<ReplicaId, Progress> peers;
 
+    /** The commit index, and since when later entries have waited for it to rise, in ns. */
+    private long seenCommit;
+
+    private long waitingSince;
+    private boolean waitedInVain;
+
     SnapshotTransfers(Raft raft, Leader leader, Map<ReplicaId, Progress> peers) {
         this.raft = raft;
         this.leader = leader;
@@ -109,12 +115,29 @@ final class SnapshotTransfers {
 
     /** Returns whether writes can commit although the peers that await a file get no entries. */
     boolean isQuorumWithoutFiles() {
-        return Majority.reached(raft.configuration(), voter -> {
-            Progress p = peers.get(voter);
-            return leader.isPresent(voter)
-                    && !raft.diskSpace().isFull(voter)
-                    && (p == null || !p.awaitsFile());
-        });
+        return !waitedInVain
+                && Majority.reached(raft.configuration(), voter -> {
+                    Progress p = peers.get(voter);
+                    return leader.isPresent(voter)
+                            && !raft.diskSpace().isFull(voter)
+                            && (p == null || !p.awaitsFile());
+                });
+    }
+
+    /**
+     * Notices that the others answer but commit nothing, as with a hung disk or a voter far behind.
+     * The peers with files then get entries until the last upload ends.
+     */
+    private void watchCommits() {
+        boolean uploads = peers.values().stream().anyMatch(Progress::awaitsFile);
+        if (!uploads
+                || raft.commit() != seenCommit
+                || raft.commit() == raft.log().lastIndex()) {
+            seenCommit = raft.commit();
+            waitingSince = raft.now();
+        }
+        waitedInVain = uploads
+                && (waitedInVain || raft.now() - waitingSince >= raft.settings().electionTimeout());
     }
 
     /** See {@link Raft#forceSnapshot}. */
@@ -216,6 +239,7 @@ final class SnapshotTransfers {
      */
     void tick(ReplicaId peer, Progress p) {
         tickForced(p);
+        watchCommits();
         Installation i = p.installation();
         if (i != null && i.hasLapsed(raft.now())) {
             p.install(null);

@@ -176,6 +176,21 @@ class FileInstallScenarioTest {
     }
 
     @Test
+    void leaderSendsEntriesAllTheSameIfTheOtherVoterAnswersButCannotStore() {
+        node.kill();
+        CarriedFile file = saveAfter(20);
+        upload(file, 30 * SECOND);
+        cluster.run(SECOND);
+        cluster.followers().stream()
+                .filter(other -> other != node)
+                .forEach(other -> other.hangDisk(true));
+        for (int i = 0; i < 2; i++) {
+            CapturedReply<?> write = cluster.put(cluster.leader(), "k");
+            cluster.await("the write commits", 2 * LONGEST_TIMEOUT, () -> write.value() != null);
+        }
+    }
+
+    @Test
     void leaderKeepsTheLogAfterTheFileDuringTheUpload() {
         CarriedFile file = fallBehind();
         upload(file, SECOND);

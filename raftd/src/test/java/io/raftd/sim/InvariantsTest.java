@@ -99,7 +99,7 @@ class InvariantsTest {
         "bytes of commands,     5000,        0,        0,  0, 0,       0",
         "bytes before the disk,    0, 10000000,        0,  0, 0,       0",
         "bytes of the tail,        0,        0, 33554433,  0, 0,       0",
-        "messages held,            0,        0,        0, 43, 0,       0",
+        "messages held,            0,        0,        0, 46, 0,       0",
         "fetches,                  0,        0,        0,  0, 4,       0",
         "bytes in flight,          0,        0,        0,  0, 0, 9437185",
     })
