@@ -70,7 +70,8 @@ public final class DashboardCommand extends Verb {
                 In the Log view, / searches
                 the whole log. Seven keys change the cluster: T transfers leadership, S takes a
                 snapshot, I installs one, A adds a member, R removes one, X replaces one, and U
-                undoes a write. Before each change, the dashboard shows the expected effect and asks for confirmation.
+                undoes a write. Before each change, the dashboard shows the expected effect and asks
+                for confirmation.
                 The key : opens a command line like that of raftctl shell, for any other command.
                 There, 'context NAME' switches to another cluster. B starts a command that saves a
                 backup.

@@ -63,7 +63,8 @@ final class FileConfirmation {
             throw new Failure(
                             ErrorCode.REFUSED,
                             file.name()
-                                    + " has no history, so it may be from a node that had lost its files")
+                                    + " has no history, so it may be from a node"
+                                    + " that had lost its files")
                     .withDetails(List.of(
                             "such a backup can be restored, but differs from the members' state"))
                     .withNext(
@@ -94,7 +95,8 @@ final class FileConfirmation {
             throw new Failure(
                             ErrorCode.REFUSED,
                             "the leader " + asked.name()
-                                    + " cannot confirm a file, because its raftd is older than 2.1.0")
+                                    + " cannot confirm a file, because its raftd"
+                                    + " is older than 2.1.0")
                     .withNext(
                             Step.of("upgrade " + asked.name()),
                             Step.note("or let an upgraded node lead:")

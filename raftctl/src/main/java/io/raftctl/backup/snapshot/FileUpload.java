@@ -140,7 +140,8 @@ final class FileUpload {
             throw new Failure(
                             ErrorCode.REFUSED,
                             target.name
-                                    + " cannot install a file, because its raftd is older than 2.1.0")
+                                    + " cannot install a file, because its raftd"
+                                    + " is older than 2.1.0")
                     .withNext(
                             "upgrade " + target.name + ", or let the leader send its own snapshot");
         }

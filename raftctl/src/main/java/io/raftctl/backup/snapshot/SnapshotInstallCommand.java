@@ -112,8 +112,8 @@ final class SnapshotInstallCommand extends Verb {
 
     private void installFile(Path path) {
         if (force.isSet()) {
-            throw Failure.usage(
-                            "--force cannot be used with --from, because a node never goes back to a file")
+            throw Failure.usage("--force cannot be used with --from, because a node"
+                            + " never goes back to a file")
                     .withNext("omit one of them");
         }
         try (RewindableFile opened = SnapshotArgument.resolved(globals(), path).open(globals());
