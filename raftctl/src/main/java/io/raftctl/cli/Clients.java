@@ -6,6 +6,7 @@ import io.raftd.client.ClusterMemory;
 import io.raftd.client.Login;
 import io.raftd.client.api.RaftdClient;
 import io.raftd.protocol.Endpoint;
+
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.raftctl.cli;
 
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.TerminalText;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

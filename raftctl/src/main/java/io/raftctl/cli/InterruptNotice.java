@@ -2,6 +2,7 @@ package io.raftctl.cli;
 
 import io.raftd.client.ClusterClient;
 import io.raftd.protocol.ErrorCode;
+
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;

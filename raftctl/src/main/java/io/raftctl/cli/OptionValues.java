@@ -5,6 +5,7 @@ import io.raftd.text.InvalidInputException;
 import io.raftd.text.Phrases;
 import io.raftd.text.Spelling;
 import io.raftd.units.Quantities;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

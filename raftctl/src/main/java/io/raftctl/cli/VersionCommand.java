@@ -1,6 +1,7 @@
 package io.raftctl.cli;
 
 import io.raftd.files.Build;
+
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@code raftctl version}, which prints the version of this program. */

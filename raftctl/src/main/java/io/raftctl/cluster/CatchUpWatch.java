@@ -1,6 +1,7 @@
 package io.raftctl.cluster;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Machine;
 import io.raftctl.cli.ProgressReporter;
@@ -8,6 +9,7 @@ import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.cluster.view.NodeView;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
+
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

@@ -19,6 +19,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.text.Advice;
+
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.raftctl.cluster.view.NodeView;
 import io.raftctl.cluster.view.ProbeResult;
 import io.raftd.client.Contact;
 import io.raftd.protocol.wire.Status;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;

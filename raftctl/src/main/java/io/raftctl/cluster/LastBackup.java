@@ -3,6 +3,7 @@ package io.raftctl.cluster;
 import io.raftctl.cli.output.Text;
 import io.raftctl.cluster.view.ClusterView;
 import io.raftd.protocol.wire.Status;
+
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;

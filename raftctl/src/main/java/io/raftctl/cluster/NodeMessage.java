@@ -3,6 +3,7 @@ package io.raftctl.cluster;
 import io.raftctl.cli.output.Json;
 import io.raftd.protocol.wire.LogMessage;
 import io.raftd.text.TerminalText;
+
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -1,6 +1,7 @@
 package io.raftctl.dashboard;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Globals;
 import io.raftctl.dashboard.model.KeyReader;
 import io.raftctl.dashboard.model.UiEvent;
@@ -12,6 +13,7 @@ import io.raftd.client.ClusterClient;
 import io.raftd.tls.CertificateClaims;
 import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsException;
+
 import java.io.Closeable;
 import java.util.List;
 

@@ -19,6 +19,7 @@ import io.raftctl.storage.remote.RunningLog;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Scan;
+
 import java.io.Closeable;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -4,6 +4,7 @@ import io.raftctl.cli.Failure;
 import io.raftd.text.Phrases;
 import io.raftd.text.TypedText;
 import io.raftd.units.Quantities;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

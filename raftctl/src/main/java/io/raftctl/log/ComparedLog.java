@@ -7,6 +7,7 @@ import io.raftctl.storage.files.StoppedNode.Contents;
 import io.raftctl.storage.files.StoppedNode.SnapshotMetadata;
 import io.raftctl.storage.remote.RunningLog;
 import io.raftd.protocol.wire.LogStatsResult;
+
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

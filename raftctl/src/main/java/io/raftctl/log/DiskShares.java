@@ -5,6 +5,7 @@ import io.raftctl.cli.output.Json;
 import io.raftctl.cli.output.Text;
 import io.raftctl.cli.output.TextPage;
 import io.raftd.protocol.wire.DiskUsage;
+
 import java.util.List;
 
 /** Shows what each kind of a node's files takes of its disk, and what it may take. */

@@ -1,9 +1,11 @@
 package io.raftctl.log;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.output.Text;
 import io.raftctl.storage.entries.LogEntry;
 import io.raftctl.storage.entries.Operation;
+
 import java.util.ArrayList;
 import java.util.List;
 

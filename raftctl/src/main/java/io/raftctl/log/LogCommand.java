@@ -2,6 +2,7 @@ package io.raftctl.log;
 
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
+
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl log}: groups the subcommands that show, check, compare and repair Raft logs. */

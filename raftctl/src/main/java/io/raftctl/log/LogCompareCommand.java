@@ -18,6 +18,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Step;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

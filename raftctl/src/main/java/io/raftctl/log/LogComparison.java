@@ -1,6 +1,7 @@
 package io.raftctl.log;
 
 import io.raftctl.log.ComparedLog.Fingerprint;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

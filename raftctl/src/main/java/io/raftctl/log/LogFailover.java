@@ -7,6 +7,7 @@ import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.view.NodeView;
 import io.raftctl.storage.remote.RunningLog;
 import io.raftd.protocol.ErrorCode;
+
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -16,6 +16,7 @@ import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.protocol.wire.Request;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,6 +9,7 @@ import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.text.Step;
+
 import java.util.List;
 
 /**

@@ -4,6 +4,7 @@ import io.raftctl.cluster.diagnosis.ZoneReport;
 import io.raftctl.cluster.view.Quorum;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,6 +6,7 @@ import io.raftctl.cli.output.TextPage;
 import io.raftctl.cluster.diagnosis.ZoneReport;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MembersChanged;
+
 import java.util.List;
 
 /**

@@ -6,6 +6,7 @@ import io.raftctl.cli.Option;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftd.text.Step;
+
 import org.jspecify.annotations.Nullable;
 
 /** The options shared by all commands that change the cluster's configuration. */

@@ -7,6 +7,7 @@ import io.raftctl.cluster.view.NodeView;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MembersChanged;
+
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Collections;

@@ -2,6 +2,7 @@ package io.raftctl.members;
 
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
+
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl feature-level} groups the commands about the cluster's data formats. */

@@ -19,6 +19,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Advice;
 import io.raftd.text.ManualAction;
 import io.raftd.text.Step;
+
 import java.util.List;
 
 /**

@@ -5,6 +5,7 @@ import io.raftctl.cli.VerbGroup;
 import io.raftctl.health.inspect.MemberMessagesCommand;
 import io.raftctl.health.inspect.MemberSettingsCommand;
 import io.raftctl.health.inspect.MemberShowCommand;
+
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl member} groups the commands that show and change the cluster's members. */

@@ -11,6 +11,7 @@ import io.raftd.protocol.NodeId;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.text.Phrases;
 import io.raftd.text.TypedText;
+
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

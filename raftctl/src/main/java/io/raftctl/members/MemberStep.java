@@ -4,6 +4,7 @@ import io.raftctl.cli.output.Json;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MembersChanged;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

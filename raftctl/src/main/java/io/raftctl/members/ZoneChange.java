@@ -3,6 +3,7 @@ package io.raftctl.members;
 import io.raftctl.cluster.diagnosis.ZoneReport;
 import io.raftctl.cluster.view.NodeView;
 import io.raftd.quorum.Voters;
+
 import java.util.Set;
 import java.util.stream.Collectors;
 

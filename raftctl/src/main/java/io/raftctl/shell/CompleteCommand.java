@@ -10,6 +10,7 @@ import io.raftctl.lab.playground.DirectoryOption;
 import io.raftctl.lab.playground.LocalNode;
 import io.raftd.protocol.NodeId;
 import io.raftd.units.Quantities;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;

@@ -4,6 +4,7 @@ import io.raftctl.cli.Console;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftd.text.InvalidInputException;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;

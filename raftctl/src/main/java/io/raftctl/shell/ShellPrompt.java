@@ -4,6 +4,7 @@ import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.cluster.ClusterSummary;
 import io.raftctl.cluster.view.ClusterView;
 import io.raftd.text.TerminalText;
+
 import org.jspecify.annotations.Nullable;
 
 /** Builds the prompt of the interactive shell from the cluster's id, leader and health. */

@@ -4,6 +4,7 @@ import io.raftctl.cli.CodedException;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
+
 import java.util.List;
 
 /** Reports corrupt data in a log, a snapshot or another file of a data directory. */

@@ -6,6 +6,7 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.SettingInfo;
 import io.raftd.protocol.wire.SettingInfo.Agreement;
 import io.raftd.protocol.wire.Status;
+
 import java.util.List;
 
 /** Puts the settings that members compare into a made-up status. */

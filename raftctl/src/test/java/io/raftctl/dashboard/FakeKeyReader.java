@@ -1,11 +1,13 @@
 package io.raftctl.dashboard;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.dashboard.model.KeyReader;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.keys.kv.Branch;
 import io.raftctl.keys.kv.KeyStory;
 import io.raftd.protocol.wire.KeyValue;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

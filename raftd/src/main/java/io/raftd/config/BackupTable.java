@@ -3,6 +3,7 @@ package io.raftd.config;
 import io.raftd.files.TomlValue;
 import io.raftd.text.InvalidInputException;
 import io.raftd.units.Quantities;
+
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;

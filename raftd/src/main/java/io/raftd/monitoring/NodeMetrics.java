@@ -9,6 +9,7 @@ import io.raftd.protocol.wire.ArchiveUsage;
 import io.raftd.protocol.wire.CoordinationStatus;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.Status;
+
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -11,6 +11,7 @@ import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.AppendEntries;
+
 import java.util.function.LongSupplier;
 
 /** Passes each input of a member to the part of the node that deals with it. */

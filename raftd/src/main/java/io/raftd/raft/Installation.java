@@ -1,6 +1,7 @@
 package io.raftd.raft;
 
 import io.raftd.raft.model.Snapshot;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,6 +2,7 @@ package io.raftd.raft;
 
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,6 +7,7 @@ import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.raft.model.ReplicaId;
+
 import java.io.IOException;
 
 /**

@@ -4,6 +4,7 @@ import io.raftd.node.port.EventExchange;
 import io.raftd.node.port.LinkStatus;
 import io.raftd.node.port.Transport;
 import io.raftd.protocol.wire.Joiner;
+
 import java.util.List;
 
 /** A transport that also describes its connections, for a node's status. */

@@ -2,6 +2,7 @@ package io.raftctl.access.auth;
 
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
+
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl auth} groups the verbs that turn authentication on and off. */

@@ -9,6 +9,7 @@ import io.raftd.protocol.wire.AuthChange;
 import io.raftd.protocol.wire.AuthChange.Action;
 import io.raftd.text.Step;
 import io.raftd.tls.TlsFiles;
+
 import java.util.ArrayList;
 import java.util.List;
 

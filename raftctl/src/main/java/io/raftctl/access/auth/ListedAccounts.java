@@ -4,6 +4,7 @@ import io.raftctl.cli.Failure;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.AccountList;
 import io.raftd.text.Step;
+
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

@@ -5,6 +5,7 @@ import io.raftctl.cli.Verb;
 import io.raftctl.cli.output.Column;
 import io.raftctl.cli.output.Listing;
 import io.raftd.protocol.wire.AuthRead;
+
 import java.util.ArrayList;
 import java.util.List;
 

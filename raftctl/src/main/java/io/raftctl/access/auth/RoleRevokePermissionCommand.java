@@ -9,6 +9,7 @@ import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.AuthChange.Action;
 import io.raftd.protocol.wire.KeyPermission;
 import io.raftd.text.Step;
+
 import java.util.List;
 
 /** {@code raftctl role revoke-permission} takes one permission from a role. */

@@ -9,6 +9,7 @@ import io.raftctl.cli.output.TextPage;
 import io.raftd.protocol.wire.AccountList;
 import io.raftd.protocol.wire.AuthRead;
 import io.raftd.text.Phrases;
+
 import java.util.List;
 
 /** {@code raftctl user get} shows a user and what its roles allow. */

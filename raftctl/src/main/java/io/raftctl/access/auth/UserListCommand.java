@@ -7,6 +7,7 @@ import io.raftctl.cli.output.Json;
 import io.raftctl.cli.output.Listing;
 import io.raftd.protocol.wire.AccountList;
 import io.raftd.protocol.wire.AuthRead;
+
 import java.util.List;
 
 /** {@code raftctl user list} lists the users with their roles. */

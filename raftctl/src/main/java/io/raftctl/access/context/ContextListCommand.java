@@ -6,6 +6,7 @@ import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.cli.config.ContextFile;
 import io.raftctl.cli.output.Column;
 import io.raftctl.cli.output.Listing;
+
 import java.util.List;
 
 /**

@@ -7,6 +7,7 @@ import io.raftctl.cli.Verb;
 import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.cli.config.ContextFile;
 import io.raftd.text.ShellWord;
+
 import java.util.List;
 
 /**

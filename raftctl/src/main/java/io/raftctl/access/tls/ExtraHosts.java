@@ -7,6 +7,7 @@ import io.raftd.text.InvalidInputException;
 import io.raftd.text.Phrases;
 import io.raftd.text.TypedText;
 import io.raftd.tls.HostNames;
+
 import java.util.List;
 import java.util.regex.Pattern;
 

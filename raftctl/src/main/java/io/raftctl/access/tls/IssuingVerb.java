@@ -7,6 +7,7 @@ import io.raftctl.cli.Verb;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.tls.TlsException;
+
 import java.io.IOException;
 import java.nio.file.Path;
 

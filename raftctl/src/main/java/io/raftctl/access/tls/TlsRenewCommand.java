@@ -8,6 +8,7 @@ import io.raftctl.cli.Value;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

@@ -18,6 +18,7 @@ import io.raftd.protocol.wire.Status;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsFiles;
+
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;

@@ -13,6 +13,7 @@ import io.raftd.tls.CertificateProbe;
 import io.raftd.tls.Pem;
 import io.raftd.tls.TlsException;
 import io.raftd.tls.TlsFiles;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -22,6 +23,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+
 import javax.net.ssl.SSLException;
 
 /**

@@ -7,6 +7,7 @@ import io.raftctl.storage.keys.KeyTally;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.AccountList;
 import io.raftd.protocol.wire.KeyValue;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

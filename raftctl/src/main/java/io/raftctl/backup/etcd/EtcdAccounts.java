@@ -2,6 +2,7 @@ package io.raftctl.backup.etcd;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.storage.keys.KeyTally;
 import io.raftd.accounts.Accounts;
@@ -15,6 +16,7 @@ import io.raftd.protocol.wire.AccountList;
 import io.raftd.protocol.wire.KeyPermission;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.text.Phrases;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,6 +4,7 @@ import io.raftctl.cli.output.Document;
 import io.raftctl.cli.output.Json;
 import io.raftctl.cli.output.TextPage;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.List;
 

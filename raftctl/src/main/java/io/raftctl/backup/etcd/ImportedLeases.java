@@ -8,6 +8,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.raftctl.backup.etcd;
 import io.raftctl.cli.Globals;
 import io.raftctl.storage.keys.KeyCursor;
 import io.raftd.protocol.wire.KeyValue;
+
 import java.util.function.Consumer;
 
 /** The keys that an import or an export copies, as they were at one revision. */

@@ -1,7 +1,9 @@
 package io.raftctl.backup.etcd;
 
 import com.google.protobuf.ByteString;
+
 import io.raftd.protocol.wire.KeyValue;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.raftctl.backup.etcd;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Job;
@@ -10,6 +11,7 @@ import io.raftd.protocol.wire.KeyValue;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

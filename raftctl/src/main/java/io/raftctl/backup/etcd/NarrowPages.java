@@ -1,9 +1,11 @@
 package io.raftctl.backup.etcd;
 
 import com.google.protobuf.ByteString;
+
 import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.TxnResult;
+
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.function.Function;

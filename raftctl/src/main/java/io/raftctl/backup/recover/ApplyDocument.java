@@ -8,6 +8,7 @@ import io.raftctl.cli.output.Json;
 import io.raftctl.cli.output.TextPage;
 import io.raftctl.storage.files.StartAdvice;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -8,6 +8,7 @@ import io.raftd.files.Sha256;
 import io.raftd.files.TextFile;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.InvalidInputException;
+
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;

@@ -8,6 +8,7 @@ import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.storage.files.InputFile;
+
 import java.nio.file.Path;
 
 /**

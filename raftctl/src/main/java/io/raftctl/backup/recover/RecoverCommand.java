@@ -2,6 +2,7 @@ package io.raftctl.backup.recover;
 
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
+
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl recover}: groups the subcommands that recover from a permanent loss of quorum. */

@@ -14,6 +14,7 @@ import io.raftd.protocol.wire.AuthChange.Action;
 import io.raftd.protocol.wire.KeyPermission;
 import io.raftd.protocol.wire.Request;
 import io.raftd.text.Step;
+
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;

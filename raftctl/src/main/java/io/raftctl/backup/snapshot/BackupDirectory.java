@@ -6,6 +6,7 @@ import io.raftctl.storage.past.SavedBackup;
 import io.raftd.files.ByteMeters;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -7,6 +7,7 @@ import io.raftctl.storage.files.SnapshotFile;
 import io.raftctl.storage.files.SnapshotFile.Contents;
 import io.raftctl.storage.remote.NodeAttempts;
 import io.raftd.files.AtomicFile;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

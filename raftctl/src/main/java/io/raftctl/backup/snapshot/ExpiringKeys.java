@@ -13,6 +13,7 @@ import io.raftd.keys.KeyRange;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Txn;
+
 import java.util.BitSet;
 import java.util.function.Consumer;
 

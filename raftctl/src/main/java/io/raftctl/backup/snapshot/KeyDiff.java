@@ -6,6 +6,7 @@ import io.raftctl.storage.keys.KeyCursor;
 import io.raftctl.storage.keys.KeyMerge;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

@@ -5,6 +5,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.output.Json;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
+
 import java.util.function.Consumer;
 
 /**

@@ -1,9 +1,11 @@
 package io.raftctl.backup.snapshot;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.storage.files.SnapshotFile.Contents;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Status;
+
 import java.security.SecureRandom;
 import java.util.Comparator;
 import java.util.List;

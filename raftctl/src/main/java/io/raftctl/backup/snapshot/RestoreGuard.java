@@ -9,6 +9,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -6,6 +6,7 @@ import io.raftctl.storage.keys.Protection;
 import io.raftctl.storage.keys.Store;
 import io.raftd.client.ClusterClient;
 import io.raftd.text.Phrases;
+
 import java.util.List;
 
 /**

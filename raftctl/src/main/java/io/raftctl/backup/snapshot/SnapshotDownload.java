@@ -3,6 +3,7 @@ package io.raftctl.backup.snapshot;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.storage.remote.RemoteSnapshots;
 import io.raftd.protocol.wire.SnapshotInfo;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;

@@ -22,6 +22,7 @@ import io.raftd.protocol.wire.SnapshotSent;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.TransferReport;
 import io.raftd.text.Step;
+
 import java.time.Duration;
 import java.util.Set;
 import java.util.UUID;

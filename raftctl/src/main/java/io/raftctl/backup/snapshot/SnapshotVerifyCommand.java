@@ -6,6 +6,7 @@ import io.raftctl.cli.Verb;
 import io.raftctl.storage.past.SavedBackup;
 import io.raftctl.storage.past.SnapshotArgument;
 import io.raftd.protocol.ErrorCode;
+
 import java.nio.file.Path;
 
 /** {@code raftctl snapshot verify}: checks that a snapshot file is intact. */

@@ -1,6 +1,7 @@
 package io.raftctl.cli.output;
 
 import io.raftd.text.TerminalText;
+
 import java.io.Writer;
 import java.util.HexFormat;
 import java.util.function.Consumer;

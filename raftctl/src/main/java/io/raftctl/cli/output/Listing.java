@@ -1,6 +1,7 @@
 package io.raftctl.cli.output;
 
 import io.raftd.text.NameColumn;
+
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;

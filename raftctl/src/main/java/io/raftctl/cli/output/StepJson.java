@@ -1,6 +1,7 @@
 package io.raftctl.cli.output;
 
 import io.raftd.text.Step;
+
 import java.util.List;
 import java.util.Locale;
 

@@ -2,6 +2,7 @@ package io.raftctl.cli.output;
 
 import io.raftd.text.Step;
 import io.raftd.text.TerminalText;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

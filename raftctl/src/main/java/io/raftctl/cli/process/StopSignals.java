@@ -2,6 +2,7 @@ package io.raftctl.cli.process;
 
 import io.raftctl.cli.VerbThread;
 import io.raftd.signals.Signals;
+
 import java.io.Closeable;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.raftctl.cli.process;
 
 import io.raftctl.cli.Globals;
+
 import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;

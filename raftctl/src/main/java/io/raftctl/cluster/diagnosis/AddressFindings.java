@@ -4,6 +4,7 @@ import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.cluster.view.NodeView;
 import io.raftd.protocol.Endpoint;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.List;
 

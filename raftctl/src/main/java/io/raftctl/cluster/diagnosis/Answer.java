@@ -1,10 +1,12 @@
 package io.raftctl.cluster.diagnosis;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.cluster.view.NodeView;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Status;
+
 import java.util.List;
 import java.util.stream.Stream;
 

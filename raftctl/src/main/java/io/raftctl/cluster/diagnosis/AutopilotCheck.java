@@ -5,6 +5,7 @@ import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.cluster.view.NodeView;
 import io.raftd.names.TaskState;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,6 +6,7 @@ import io.raftctl.cluster.view.NodeView;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.text.SystemErrors;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

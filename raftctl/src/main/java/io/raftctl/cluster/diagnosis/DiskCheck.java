@@ -7,6 +7,7 @@ import io.raftd.text.Advice;
 import io.raftd.text.ManualAction;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -5,6 +5,7 @@ import io.raftd.protocol.wire.Faults;
 import io.raftd.protocol.wire.Faults.Link;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

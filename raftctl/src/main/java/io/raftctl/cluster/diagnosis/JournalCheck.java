@@ -7,6 +7,7 @@ import io.raftd.names.EventType;
 import io.raftd.text.HostPort;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.ManualAction;
 import io.raftd.text.Step;
+
 import java.util.List;
 import java.util.stream.Stream;
 

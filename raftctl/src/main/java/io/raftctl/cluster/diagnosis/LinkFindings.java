@@ -6,6 +6,7 @@ import io.raftctl.cluster.view.NodeView;
 import io.raftd.text.ManualAction;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -12,6 +12,7 @@ import io.raftd.text.HostPort;
 import io.raftd.text.ManualAction;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
+
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -2,6 +2,7 @@ package io.raftctl.cluster.diagnosis;
 
 import io.raftctl.cluster.view.ClusterView;
 import io.raftd.text.Step;
+
 import java.util.List;
 
 /** Reports {@link PlainPasswords}. */

@@ -6,6 +6,7 @@ import io.raftd.protocol.wire.Status;
 import io.raftd.text.ManualAction;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.raftctl.cluster.diagnosis;
 
 import io.raftctl.cluster.view.ClusterView;
+
 import java.util.List;
 import java.util.Map;
 

@@ -9,6 +9,7 @@ import io.raftd.protocol.wire.SettingInfo.Agreement;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -4,6 +4,7 @@ import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.cluster.view.NodeView;
 import io.raftd.protocol.wire.SettingInfo;
 import io.raftd.protocol.wire.Status;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,6 +4,7 @@ import io.raftctl.cluster.view.ClusterView;
 import io.raftd.protocol.wire.Incident;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

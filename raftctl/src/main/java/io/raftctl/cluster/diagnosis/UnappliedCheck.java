@@ -5,6 +5,7 @@ import io.raftctl.cluster.view.NodeView;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.tls.HostNames;
+
 import java.util.ArrayList;
 import java.util.List;
 

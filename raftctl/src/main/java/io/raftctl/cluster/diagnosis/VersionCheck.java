@@ -2,6 +2,7 @@ package io.raftctl.cluster.diagnosis;
 
 import io.raftctl.cluster.view.ClusterView;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -7,6 +7,7 @@ import io.raftd.quorum.Voters;
 import io.raftd.quorum.Zones;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

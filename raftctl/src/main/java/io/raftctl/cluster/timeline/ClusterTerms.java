@@ -1,6 +1,7 @@
 package io.raftctl.cluster.timeline;
 
 import io.raftd.names.EventType;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

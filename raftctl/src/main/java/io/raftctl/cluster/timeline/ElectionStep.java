@@ -1,6 +1,7 @@
 package io.raftctl.cluster.timeline;
 
 import io.raftd.names.EventType;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

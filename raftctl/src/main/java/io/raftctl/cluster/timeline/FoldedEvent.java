@@ -2,6 +2,7 @@ package io.raftctl.cluster.timeline;
 
 import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -4,6 +4,7 @@ import io.raftctl.cluster.timeline.OutageFactor.Kind;
 import io.raftd.names.AutopilotAction;
 import io.raftd.names.EventType;
 import io.raftd.names.MemberState;
+
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

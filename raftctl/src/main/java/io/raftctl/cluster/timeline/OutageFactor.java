@@ -1,6 +1,7 @@
 package io.raftctl.cluster.timeline;
 
 import io.raftd.text.Phrases;
+
 import java.util.List;
 
 /**

@@ -7,6 +7,7 @@ import io.raftd.text.ManualAction;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.raftctl.cluster.view;
 
 import io.raftd.quorum.Voters;
+
 import java.util.List;
 
 /** Whether the statuses of a cluster say that it serves requests, or else why it does not. */

@@ -4,6 +4,7 @@ import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.LinkFailure;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,7 @@
 package io.raftctl.cluster.view;
 
 import io.raftctl.cluster.timeline.CollectedEvents;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

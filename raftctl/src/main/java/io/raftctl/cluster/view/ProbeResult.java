@@ -3,6 +3,7 @@ package io.raftctl.cluster.view;
 import io.raftd.client.Contact;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Advice;
+
 import org.jspecify.annotations.Nullable;
 
 /**

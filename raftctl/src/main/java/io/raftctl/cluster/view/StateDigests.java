@@ -1,6 +1,7 @@
 package io.raftctl.cluster.view;
 
 import io.raftd.protocol.wire.Status;
+
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -2,6 +2,7 @@ package io.raftctl.dashboard.model;
 
 import io.raftd.names.NodeRole;
 import io.raftd.protocol.wire.Status;
+
 import org.jspecify.annotations.Nullable;
 
 /** What a node is doing at some time. The later roles are the more notable ones. */

@@ -1,6 +1,7 @@
 package io.raftctl.dashboard.model;
 
 import io.raftctl.cluster.view.NodeView;
+
 import org.jspecify.annotations.Nullable;
 
 /**

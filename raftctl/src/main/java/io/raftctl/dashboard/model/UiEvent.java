@@ -1,6 +1,7 @@
 package io.raftctl.dashboard.model;
 
 import com.googlecode.lanterna.input.KeyStroke;
+
 import java.util.Map;
 
 /** An input to the dashboard's event loop, such as a key press or a poll result. */

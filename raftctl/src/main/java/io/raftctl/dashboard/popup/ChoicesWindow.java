@@ -1,6 +1,7 @@
 package io.raftctl.dashboard.popup;
 
 import io.raftctl.dashboard.canvas.Canvas;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

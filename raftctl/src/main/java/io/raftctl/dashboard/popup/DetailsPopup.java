@@ -1,10 +1,12 @@
 package io.raftctl.dashboard.popup;
 
 import com.googlecode.lanterna.input.KeyStroke;
+
 import io.raftctl.cli.output.Details;
 import io.raftctl.cli.output.Details.Field;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,9 @@
 package io.raftctl.dashboard.popup;
 
 import com.googlecode.lanterna.input.KeyStroke;
+
 import io.raftctl.dashboard.canvas.Canvas;
+
 import java.util.List;
 
 /** A window drawn over the dashboard's current view. An open popup receives the keyboard input. */

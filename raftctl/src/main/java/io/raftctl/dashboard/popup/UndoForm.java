@@ -4,6 +4,7 @@ import io.raftctl.cluster.timeline.LeaderChange;
 import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.dashboard.model.ActionRunner.Answer;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -9,6 +9,7 @@ import io.raftctl.dashboard.popup.ActionDialog;
 import io.raftctl.dashboard.popup.Popup;
 import io.raftctl.dashboard.view.LogPane;
 import io.raftctl.dashboard.view.Pane;
+
 import java.util.List;
 
 /**

@@ -1,9 +1,11 @@
 package io.raftctl.dashboard.ui;
 
 import com.googlecode.lanterna.input.KeyStroke;
+
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Spans;
+
 import java.util.function.Consumer;
 
 /** A text that the operator types in the last line of the screen. */

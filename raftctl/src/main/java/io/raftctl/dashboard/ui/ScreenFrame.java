@@ -6,6 +6,7 @@ import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.view.Pane;
+
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

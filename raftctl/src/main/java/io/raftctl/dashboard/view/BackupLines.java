@@ -11,6 +11,7 @@ import io.raftctl.dashboard.model.DashboardState;
 import io.raftd.protocol.status.BackupAge;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
+
 import java.util.List;
 import java.util.stream.Stream;
 

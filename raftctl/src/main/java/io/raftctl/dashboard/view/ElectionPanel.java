@@ -14,6 +14,7 @@ import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Status;
 import io.raftd.quorum.Voters;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -9,6 +9,7 @@ import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftd.text.Phrases;
+
 import java.util.List;
 
 /**

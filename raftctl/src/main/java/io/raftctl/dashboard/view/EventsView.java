@@ -5,6 +5,7 @@ import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.canvas.Layout;
 import io.raftctl.dashboard.model.DashboardState;
+
 import java.util.ArrayList;
 import java.util.List;
 

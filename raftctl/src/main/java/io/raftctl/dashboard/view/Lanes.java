@@ -13,6 +13,7 @@ import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.dashboard.model.Role;
 import io.raftctl.dashboard.model.RoleHistory;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

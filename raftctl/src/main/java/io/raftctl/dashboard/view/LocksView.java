@@ -16,6 +16,7 @@ import io.raftctl.keys.lock.LockOwner;
 import io.raftctl.keys.lock.LockQueue;
 import io.raftctl.keys.lock.LockSurvey;
 import io.raftd.text.ShellWord;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

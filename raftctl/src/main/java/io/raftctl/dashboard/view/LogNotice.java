@@ -3,6 +3,7 @@ package io.raftctl.dashboard.view;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.model.LogBrowser;
 import io.raftctl.dashboard.model.LogStretch;
+
 import org.jspecify.annotations.Nullable;
 
 /** The words below the Log view's entries that say how much of the log the rows stand for. */

@@ -5,6 +5,7 @@ import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.FetchedLog;
 import io.raftctl.log.RecentEntries;
 import io.raftd.protocol.wire.Status;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -6,6 +6,7 @@ import io.raftctl.dashboard.model.LogRun;
 import io.raftctl.dashboard.model.LogStretch;
 import io.raftctl.dashboard.model.TextFilter;
 import io.raftctl.dashboard.view.LogComparisonRow.State;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;

@@ -15,6 +15,7 @@ import io.raftctl.dashboard.model.LogBrowser;
 import io.raftctl.dashboard.view.LogComparisonRow.Kind;
 import io.raftctl.dashboard.view.LogComparisonRow.NodeEntry;
 import io.raftd.protocol.wire.Status;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -16,6 +16,7 @@ import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

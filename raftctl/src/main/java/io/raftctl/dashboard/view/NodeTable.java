@@ -15,6 +15,7 @@ import io.raftctl.dashboard.model.DashboardState;
 import io.raftd.protocol.status.StateSize;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.raftctl.dashboard.view;
 import io.raftctl.cli.output.Details;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.LogPlace;
+
 import org.jspecify.annotations.Nullable;
 
 /** A selectable item in a dashboard view, such as a node, an event or a log entry. */

@@ -4,6 +4,7 @@ import io.raftctl.cluster.NodeActivity;
 import io.raftd.protocol.wire.Activity;
 import io.raftd.text.Phrases;
 import io.raftd.text.TerminalText;
+
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -9,6 +9,7 @@ import io.raftctl.cli.Verb;
 import io.raftd.files.AtomicFile;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package io.raftctl.health.debug;
 
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
+
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl debug}: groups the subcommands that help to report a problem. */

@@ -8,6 +8,7 @@ import io.raftctl.cluster.diagnosis.Severity;
 import io.raftctl.cluster.diagnosis.Verdict;
 import io.raftctl.cluster.view.ClusterView;
 import io.raftd.protocol.ErrorCode;
+
 import java.util.Comparator;
 import java.util.List;
 

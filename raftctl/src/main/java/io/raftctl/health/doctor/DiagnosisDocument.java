@@ -19,6 +19,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -12,6 +12,7 @@ import io.raftctl.cluster.view.NodeView;
 import io.raftctl.cluster.view.Past;
 import io.raftctl.health.events.RemoteJournals;
 import io.raftd.units.Quantities;
+
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;

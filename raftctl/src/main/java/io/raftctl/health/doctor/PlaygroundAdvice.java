@@ -9,6 +9,7 @@ import io.raftctl.lab.playground.LocalNode.State;
 import io.raftctl.lab.playground.Playground;
 import io.raftd.text.ManualAction;
 import io.raftd.text.Step;
+
 import java.util.List;
 
 /**

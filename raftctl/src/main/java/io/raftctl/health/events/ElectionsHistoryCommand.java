@@ -19,6 +19,7 @@ import io.raftctl.cluster.timeline.NodeEvent;
 import io.raftctl.cluster.timeline.Outage;
 import io.raftctl.cluster.view.ClusterView;
 import io.raftd.text.Phrases;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -9,6 +9,7 @@ import io.raftctl.cluster.timeline.EventOrder;
 import io.raftctl.cluster.timeline.ReorderBuffer;
 import io.raftd.text.Step;
 import io.raftd.text.TerminalText;
+
 import java.util.List;
 
 /** {@code raftctl elections watch}: prints election events as they happen, until interrupted. */

@@ -8,6 +8,7 @@ import io.raftctl.cli.output.OutputFormat;
 import io.raftctl.cli.output.Text;
 import io.raftctl.cluster.timeline.EventText;
 import io.raftctl.cluster.timeline.NodeEvent;
+
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;

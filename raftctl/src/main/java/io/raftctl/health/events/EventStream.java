@@ -9,6 +9,7 @@ import io.raftctl.cluster.timeline.NodeEvent;
 import io.raftctl.cluster.timeline.ReorderBuffer;
 import io.raftd.names.EventType;
 import io.raftd.text.NameColumn;
+
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

@@ -2,6 +2,7 @@ package io.raftctl.health.events;
 
 import io.raftctl.cluster.timeline.CollectedEvents.Unread;
 import io.raftctl.cluster.timeline.NodeEvent;
+
 import java.io.Closeable;
 import java.util.List;
 

@@ -5,6 +5,7 @@ import io.raftctl.cli.output.Text;
 import io.raftctl.cluster.timeline.Outage;
 import io.raftctl.cluster.timeline.OutageFactor;
 import io.raftd.text.TerminalText;
+
 import java.util.List;
 import java.util.Locale;
 

@@ -6,6 +6,7 @@ import io.raftctl.storage.DamageException;
 import io.raftctl.storage.DirectoryException;
 import io.raftctl.storage.files.StoredEvents;
 import io.raftd.protocol.wire.JournalEvent;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

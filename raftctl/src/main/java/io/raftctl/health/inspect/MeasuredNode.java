@@ -6,6 +6,7 @@ import io.raftctl.cluster.diagnosis.NodeStateText;
 import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.cluster.view.NodeView;
 import io.raftd.protocol.wire.Status;
+
 import org.jspecify.annotations.Nullable;
 
 /**

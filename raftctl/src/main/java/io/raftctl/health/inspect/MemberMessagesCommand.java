@@ -14,6 +14,7 @@ import io.raftctl.cluster.NodeMessage;
 import io.raftctl.health.events.TimeRangeOptions;
 import io.raftd.protocol.wire.Response;
 import io.raftd.text.NameColumn;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

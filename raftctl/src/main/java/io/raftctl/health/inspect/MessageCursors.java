@@ -6,6 +6,7 @@ import io.raftd.protocol.wire.MessagesPage;
 import io.raftd.protocol.wire.MessagesRead;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

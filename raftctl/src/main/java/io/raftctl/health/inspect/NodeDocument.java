@@ -16,6 +16,7 @@ import io.raftd.protocol.wire.Status;
 import io.raftd.text.LinkProblem;
 import io.raftd.text.NameColumn;
 import io.raftd.text.Step;
+
 import java.util.List;
 import java.util.Objects;
 

@@ -22,6 +22,7 @@ import io.raftctl.cluster.view.NodeView.Progress;
 import io.raftctl.cluster.view.Quorum;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Steps;
+
 import java.time.Duration;
 
 /**

@@ -13,6 +13,7 @@ import io.raftctl.cli.output.OutputFormat;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.view.ClusterView;
+
 import java.time.Duration;
 
 /** {@code raftctl status}: prints a summary of the cluster and its nodes, once or repeatedly. */

@@ -18,6 +18,7 @@ import io.raftctl.cluster.view.ClusterView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.raftctl.keys.kv;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.output.Text;
 import io.raftctl.storage.keys.KeyCursor;
@@ -9,6 +10,7 @@ import io.raftd.client.Outcome;
 import io.raftd.keys.KeyPath;
 import io.raftd.protocol.wire.Page;
 import io.raftd.protocol.wire.Scan;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

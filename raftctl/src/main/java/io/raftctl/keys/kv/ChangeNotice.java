@@ -3,6 +3,7 @@ package io.raftctl.keys.kv;
 import io.raftctl.cli.output.Json;
 import io.raftctl.cli.output.Text;
 import io.raftd.client.api.KeyItem;
+
 import java.util.Locale;
 
 /**

@@ -1,9 +1,11 @@
 package io.raftctl.keys.kv;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.output.Json;
 import io.raftctl.cli.output.StoredBytes;
 import io.raftctl.cli.output.Text;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,7 @@
 package io.raftctl.keys.kv;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
@@ -13,6 +14,7 @@ import io.raftd.client.Outcome;
 import io.raftd.protocol.wire.ChangePage;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
+
 import java.util.function.Consumer;
 
 /**

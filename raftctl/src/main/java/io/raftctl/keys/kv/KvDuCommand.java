@@ -1,6 +1,7 @@
 package io.raftctl.keys.kv;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Flag;
 import io.raftctl.cli.Value;
@@ -10,6 +11,7 @@ import io.raftctl.cli.output.Listing;
 import io.raftctl.cli.output.Text;
 import io.raftd.client.ClusterClient;
 import io.raftd.text.Phrases;
+
 import java.util.List;
 
 /** Implements {@code raftctl kv du}, which shows what fills the store. */

@@ -1,12 +1,14 @@
 package io.raftctl.keys.kv;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.TypedKey;
 import io.raftctl.cli.output.Text;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
+
 import java.util.List;
 
 /** Explains why a request for a key failed, and what to do next. */

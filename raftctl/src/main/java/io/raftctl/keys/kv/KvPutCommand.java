@@ -1,6 +1,7 @@
 package io.raftctl.keys.kv;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Option;
 import io.raftctl.cli.Verb;
@@ -8,6 +9,7 @@ import io.raftd.client.ClusterClient;
 import io.raftd.protocol.wire.Put;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Txn;
+
 import java.time.Duration;
 
 /** Implements {@code raftctl kv put}, which writes one key and prints the store's new revision. */

@@ -2,6 +2,7 @@ package io.raftctl.keys.kv;
 
 import io.raftctl.cli.output.Json;
 import io.raftctl.cli.output.Output;
+
 import org.jspecify.annotations.Nullable;
 
 /**

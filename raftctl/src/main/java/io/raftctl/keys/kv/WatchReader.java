@@ -15,6 +15,7 @@ import io.raftd.client.api.RaftdException;
 import io.raftd.client.api.TxnOp;
 import io.raftd.client.api.WatchBatch;
 import io.raftd.client.api.WatchOptions;
+
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.raftctl.keys.lease;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.storage.keys.Store;
 import io.raftd.client.ClusterClient;
@@ -9,6 +10,7 @@ import io.raftd.protocol.wire.LeaseList;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -12,6 +12,7 @@ import io.raftctl.cli.process.StopSignals;
 import io.raftd.client.api.RaftdException;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.units.Quantities;
+
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;

@@ -21,6 +21,7 @@ import io.raftd.client.api.TxnRequest;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

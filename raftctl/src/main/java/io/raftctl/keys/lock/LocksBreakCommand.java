@@ -19,6 +19,7 @@ import io.raftd.client.api.TxnOp;
 import io.raftd.client.api.TxnRequest;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

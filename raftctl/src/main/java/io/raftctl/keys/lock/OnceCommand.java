@@ -12,6 +12,7 @@ import io.raftd.client.api.KeyItem;
 import io.raftd.client.api.RaftdException;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
+
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.raftctl.cli.output.Tone;
 import io.raftd.protocol.wire.WriteTrace;
 import io.raftd.protocol.wire.WriteTrace.Step;
 import io.raftd.text.Phrases;
+
 import java.util.List;
 
 /** Draws the steps of a write as bars on a common time axis, within 80 columns. */

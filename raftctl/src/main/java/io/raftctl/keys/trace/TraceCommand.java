@@ -4,6 +4,7 @@ import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.TraceRead;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,6 +12,7 @@ import io.raftctl.lab.playground.LocalNode;
 import io.raftd.client.LoadClient.Aim;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,6 +6,7 @@ import io.raftctl.cli.Option;
 import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftd.text.Phrases;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.raftctl.lab.bench;
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
+
 import java.time.Duration;
 
 /**

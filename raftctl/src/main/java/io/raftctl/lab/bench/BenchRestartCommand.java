@@ -1,6 +1,7 @@
 package io.raftctl.lab.bench;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Option;
@@ -14,6 +15,7 @@ import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.Get;
 import io.raftd.protocol.wire.Request;
 import io.raftd.text.Phrases;
+
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;

@@ -15,6 +15,7 @@ import io.raftd.protocol.wire.Hello;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.tls.TlsFiles;
+
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package io.raftctl.lab.bench;
 
 import com.google.protobuf.ByteString;
+
 import java.util.SplittableRandom;
 import java.util.function.IntSupplier;
 import java.util.regex.Pattern;

@@ -1,6 +1,7 @@
 package io.raftctl.lab.bench;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.storage.keys.KeyCursor;
@@ -10,6 +11,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Item;
 import io.raftd.protocol.wire.Scan;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

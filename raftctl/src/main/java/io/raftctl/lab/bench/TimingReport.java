@@ -3,6 +3,7 @@ package io.raftctl.lab.bench;
 import io.raftctl.cli.output.Document;
 import io.raftctl.cli.output.Json;
 import io.raftctl.cli.output.TextPage;
+
 import java.util.List;
 import java.util.function.Consumer;
 

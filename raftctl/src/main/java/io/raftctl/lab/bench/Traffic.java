@@ -1,6 +1,7 @@
 package io.raftctl.lab.bench;
 
 import com.google.protobuf.ByteString;
+
 import io.raftd.client.LoadClient.Completion;
 
 /**

@@ -1,6 +1,7 @@
 package io.raftctl.lab.bench;
 
 import com.google.protobuf.ByteString;
+
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.SplittableRandom;

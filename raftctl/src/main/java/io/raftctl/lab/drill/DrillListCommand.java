@@ -4,6 +4,7 @@ import io.raftctl.cli.Effect;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.output.Column;
 import io.raftctl.cli.output.Listing;
+
 import java.util.List;
 
 /** {@code raftctl drill list} prints the name, cluster size and summary of each failure drill. */

@@ -12,6 +12,7 @@ import io.raftctl.lab.playground.Playground;
 import io.raftctl.lab.playground.PlaygroundCommand;
 import io.raftctl.lab.playground.RequestedLayout;
 import io.raftd.protocol.ErrorCode;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package io.raftctl.lab.drill;
 
 import io.raftd.names.NodeRole;
+
 import java.util.List;
 import java.util.Set;
 

@@ -1,6 +1,7 @@
 package io.raftctl.lab.drill;
 
 import io.raftd.protocol.ErrorCode;
+
 import java.time.Duration;
 import java.util.List;
 

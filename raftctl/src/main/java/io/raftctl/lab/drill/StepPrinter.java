@@ -7,6 +7,7 @@ import io.raftctl.cli.output.Output;
 import io.raftctl.cli.output.TextPage;
 import io.raftctl.lab.drill.Evidence.Fact;
 import io.raftd.text.Phrases;
+
 import java.util.List;
 import java.util.function.Consumer;
 

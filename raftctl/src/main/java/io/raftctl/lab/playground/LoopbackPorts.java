@@ -2,6 +2,7 @@ package io.raftctl.lab.playground;
 
 import io.raftctl.cli.process.Host;
 import io.raftd.protocol.ErrorCode;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

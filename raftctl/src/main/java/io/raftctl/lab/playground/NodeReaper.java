@@ -1,6 +1,7 @@
 package io.raftctl.lab.playground;
 
 import io.raftctl.cli.process.Host;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

@@ -4,6 +4,7 @@ import io.raftctl.cli.Effect;
 import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftd.text.Phrases;
+
 import java.util.List;
 
 /** {@code raftctl playground down} stops nodes of a local cluster and keeps their data. */

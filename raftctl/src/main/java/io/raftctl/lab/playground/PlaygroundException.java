@@ -4,6 +4,7 @@ import io.raftctl.cli.CodedException;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Steps;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

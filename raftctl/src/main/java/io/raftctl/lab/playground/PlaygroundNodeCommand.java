@@ -5,6 +5,7 @@ import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftd.text.Phrases;
 import io.raftd.text.TypedText;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

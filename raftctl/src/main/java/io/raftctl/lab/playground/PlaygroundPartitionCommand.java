@@ -3,6 +3,7 @@ package io.raftctl.lab.playground;
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
+
 import java.util.List;
 
 /** {@code raftctl playground partition} simulates a network partition in a local cluster. */

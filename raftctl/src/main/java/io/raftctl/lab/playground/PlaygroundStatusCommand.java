@@ -7,6 +7,7 @@ import io.raftctl.lab.playground.LocalNode.State;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Faults;
 import io.raftd.text.Advice;
+
 import java.time.Duration;
 import java.util.Map;
 

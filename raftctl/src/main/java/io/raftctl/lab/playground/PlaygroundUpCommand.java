@@ -2,6 +2,7 @@ package io.raftctl.lab.playground;
 
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Verb;
+
 import picocli.CommandLine.Model.CommandSpec;
 
 /** {@code raftctl playground up} starts a local cluster, creating it if necessary. */

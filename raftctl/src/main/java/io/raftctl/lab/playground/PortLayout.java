@@ -4,6 +4,7 @@ import io.raftd.files.AtomicFile;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
+
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;

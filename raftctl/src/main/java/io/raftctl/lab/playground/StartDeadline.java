@@ -1,6 +1,7 @@
 package io.raftctl.lab.playground;
 
 import io.raftctl.cli.Deadline;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

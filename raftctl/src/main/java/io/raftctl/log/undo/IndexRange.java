@@ -2,6 +2,7 @@ package io.raftctl.log.undo;
 
 import io.raftctl.cli.Failure;
 import io.raftd.text.Step;
+
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,9 +1,11 @@
 package io.raftctl.log.undo;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.storage.entries.Operation;
 import io.raftd.protocol.wire.ChangePage.KeyChange;
 import io.raftd.protocol.wire.KeyValue;
+
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

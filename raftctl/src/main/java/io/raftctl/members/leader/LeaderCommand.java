@@ -7,6 +7,7 @@ import io.raftctl.cluster.diagnosis.Assessment;
 import io.raftctl.cluster.view.ClusterView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
+
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl leader} groups the commands that show the leader or transfer leadership. */

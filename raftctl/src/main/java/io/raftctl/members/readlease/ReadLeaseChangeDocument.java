@@ -6,6 +6,7 @@ import io.raftctl.cli.output.TextPage;
 import io.raftctl.cluster.view.Lease;
 import io.raftctl.members.ChangeDescription;
 import io.raftd.protocol.wire.MembersChanged;
+
 import org.jspecify.annotations.Nullable;
 
 /** Prints the result of {@code raftctl read-lease on} or {@code off}, including dry runs. */

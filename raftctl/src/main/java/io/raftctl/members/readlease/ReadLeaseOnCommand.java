@@ -9,6 +9,7 @@ import io.raftctl.members.ChangeOptions;
 import io.raftctl.members.ChangeRequester;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.text.Phrases;
+
 import java.time.Duration;
 
 /**

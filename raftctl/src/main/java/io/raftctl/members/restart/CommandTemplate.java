@@ -8,6 +8,7 @@ import io.raftd.protocol.NodeId;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.ShellWord;
 import io.raftd.text.Step;
+
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;

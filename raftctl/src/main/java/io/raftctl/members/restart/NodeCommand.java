@@ -6,6 +6,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.process.UnguardedCommand;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

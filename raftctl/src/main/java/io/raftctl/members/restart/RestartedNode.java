@@ -2,6 +2,7 @@ package io.raftctl.members.restart;
 
 import io.raftctl.cli.output.Json;
 import io.raftd.text.Phrases;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -13,6 +13,7 @@ import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.text.Phrases;
+
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;

@@ -4,6 +4,7 @@ import io.raftd.node.port.Archive.ClockRun;
 import io.raftd.protocol.wire.ArchiveListed;
 import io.raftd.raft.model.Entry;
 import io.raftd.storage.archive.ClockRuns;
+
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;

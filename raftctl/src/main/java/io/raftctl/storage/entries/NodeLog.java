@@ -4,6 +4,7 @@ import io.raftctl.storage.DamageException;
 import io.raftd.protocol.wire.ArchiveListed.ClockRun;
 import io.raftd.raft.model.Entry;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

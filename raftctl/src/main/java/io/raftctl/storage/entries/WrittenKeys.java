@@ -9,6 +9,7 @@ import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
+
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;

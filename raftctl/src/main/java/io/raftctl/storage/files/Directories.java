@@ -1,6 +1,7 @@
 package io.raftctl.storage.files;
 
 import io.raftd.storage.file.DirectoryLayout;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -1,6 +1,7 @@
 package io.raftctl.storage.files;
 
 import io.raftctl.storage.DamageException;
+
 import java.io.EOFException;
 import java.io.FilterInputStream;
 import java.io.IOException;

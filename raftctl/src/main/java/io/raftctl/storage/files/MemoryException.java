@@ -4,6 +4,7 @@ import io.raftctl.cli.CodedException;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.util.List;
 
 /** Thrown if raftctl lacks the memory to hold a cluster's keys. */

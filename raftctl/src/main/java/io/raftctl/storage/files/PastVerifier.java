@@ -13,6 +13,7 @@ import io.raftd.storage.file.ArchivedFiles;
 import io.raftd.storage.snapshot.DamagedSnapshotException;
 import io.raftd.storage.snapshot.SnapshotHeader;
 import io.raftd.text.Step;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package io.raftctl.storage.files;
 
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.RestoreStep.Pair;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -5,6 +5,7 @@ import io.raftctl.storage.DirectoryException;
 import io.raftd.files.ByteMeters;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,6 +4,7 @@ import io.raftctl.storage.entries.ArchiveSource;
 import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.storage.file.FileInput;
 import io.raftd.storage.snapshot.SnapshotReader;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.LongConsumer;

@@ -1,6 +1,7 @@
 package io.raftctl.storage.files;
 
 import io.raftd.text.ShellWord;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

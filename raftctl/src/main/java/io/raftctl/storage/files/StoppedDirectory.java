@@ -12,6 +12,7 @@ import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.snapshot.DamagedSnapshotException;
 import io.raftd.text.Advice;
 import io.raftd.text.Step;
+
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;

@@ -6,6 +6,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.journal.JournalReader;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

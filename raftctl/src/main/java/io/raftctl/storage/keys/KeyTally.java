@@ -1,9 +1,11 @@
 package io.raftctl.storage.keys;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.output.Text;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.List;
 

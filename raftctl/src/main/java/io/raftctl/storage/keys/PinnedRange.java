@@ -6,6 +6,7 @@ import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
+
 import java.util.List;
 import java.util.function.Function;
 

@@ -1,6 +1,7 @@
 package io.raftctl.storage.keys;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
@@ -13,6 +14,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
+
 import java.util.function.Function;
 
 /**

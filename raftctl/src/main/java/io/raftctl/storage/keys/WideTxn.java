@@ -2,6 +2,7 @@ package io.raftctl.storage.keys;
 
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
+
 import java.util.List;
 
 /**

@@ -8,6 +8,7 @@ import io.raftd.kv.command.MvccCommand;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Txn;
+
 import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,7 @@
 package io.raftctl.storage.past;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.storage.files.RestoreRule.Kind;
 
 /**

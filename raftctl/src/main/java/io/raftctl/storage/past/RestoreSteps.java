@@ -2,6 +2,7 @@ package io.raftctl.storage.past;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Job;
@@ -14,6 +15,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Restore;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

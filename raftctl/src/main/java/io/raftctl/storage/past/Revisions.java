@@ -8,6 +8,7 @@ import io.raftctl.storage.remote.ClusterLog;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.text.Step;
+
 import org.jspecify.annotations.Nullable;
 
 /** Finds the log entries that made revisions: in the history, or else by replaying the log. */

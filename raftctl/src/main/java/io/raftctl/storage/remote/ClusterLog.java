@@ -11,6 +11,7 @@ import io.raftctl.storage.entries.NodeLog;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ArchiveListed;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

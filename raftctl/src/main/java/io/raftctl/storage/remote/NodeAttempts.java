@@ -6,6 +6,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.Job;
 import io.raftctl.storage.DamageException;
 import io.raftd.protocol.ErrorCode;
+
 import java.util.List;
 import java.util.function.Function;
 

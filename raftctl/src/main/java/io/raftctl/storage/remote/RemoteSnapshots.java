@@ -17,6 +17,7 @@ import io.raftd.protocol.wire.SnapshotTake;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.text.Phrases;
+
 import java.time.Duration;
 import java.util.List;
 

@@ -15,6 +15,7 @@ import io.raftd.protocol.wire.LogVerify;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Step;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;

@@ -2,6 +2,7 @@ package io.raftctl.access.tls;
 
 import io.raftctl.house.RequiredPrograms;
 import io.raftd.testing.Subprocess;
+
 import java.nio.file.Path;
 import java.util.List;
 

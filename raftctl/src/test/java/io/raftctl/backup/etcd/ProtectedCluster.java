@@ -2,6 +2,7 @@ package io.raftctl.backup.etcd;
 
 import io.raftctl.e2e.OperatedCluster;
 import io.raftctl.e2e.ProcessCluster;
+
 import java.util.Map;
 
 /** Three daemons with authentication on, as root sees them. */

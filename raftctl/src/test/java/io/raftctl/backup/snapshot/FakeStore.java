@@ -1,6 +1,7 @@
 package io.raftctl.backup.snapshot;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode;
 import io.raftctl.cli.FakeNode.Answer;
@@ -10,6 +11,7 @@ import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Restore;
 import io.raftd.protocol.wire.TxnResult;
+
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

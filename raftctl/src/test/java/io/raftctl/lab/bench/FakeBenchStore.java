@@ -1,6 +1,7 @@
 package io.raftctl.lab.bench;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode.Answer;
 import io.raftd.protocol.ErrorCode;
@@ -11,6 +12,7 @@ import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Scan;
 import io.raftd.protocol.wire.Written;
+
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;

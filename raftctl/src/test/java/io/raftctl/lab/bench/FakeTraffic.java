@@ -1,11 +1,13 @@
 package io.raftctl.lab.bench;
 
 import com.google.protobuf.ByteString;
+
 import io.raftd.client.LoadClient.Completion;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Got;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Written;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

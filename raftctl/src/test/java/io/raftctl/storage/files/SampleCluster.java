@@ -12,6 +12,7 @@ import io.raftd.storage.DataDirectories;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.file.DiskFiles;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Iterator;

@@ -16,6 +16,7 @@ import io.raftd.server.call.ClientRequest.Arrival;
 import io.raftd.server.call.ClientRequest.Kind;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.storage.snapshot.SnapshotHeader;
+
 import java.util.UUID;
 import java.util.regex.Pattern;
 
