@@ -30,11 +30,7 @@ final class CarriedSnapshot {
         SnapshotFile parsed = SnapshotFile.open(file.input().name(), file.rewind());
         contents = parsed.end();
         emptyHistory = parsed.hasEmptyHistory();
-        description = SnapshotFileInfo.newBuilder()
-                .setHeader(ByteString.copyFrom(parsed.encodedHeader()))
-                .setBytes(contents.fileBytes())
-                .setDigest(contents.checksum())
-                .build();
+        description = parsed.describe(contents);
     }
 
     String name() {

@@ -1,16 +1,21 @@
 package io.raftctl.storage.files;
 
+import com.google.protobuf.ByteString;
 import io.raftctl.storage.DamageException;
 import io.raftd.accounts.Accounts;
 import io.raftd.kv.StateReader;
 import io.raftd.kv.StateSummary;
 import io.raftd.kv.command.Item;
 import io.raftd.protocol.Txns;
+import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.AccountList;
 import io.raftd.protocol.wire.KeyPermission;
+import io.raftd.protocol.wire.SnapshotFileInfo;
 import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Snapshot;
+import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.snapshot.DamagedSnapshotException;
 import io.raftd.storage.snapshot.SnapshotHeader;
 import io.raftd.storage.snapshot.SnapshotReader;
@@ -279,9 +284,22 @@ public final class SnapshotFile {
         }
     }
 
-    /** Returns the file's header as it is stored. */
-    public byte[] encodedHeader() {
-        return header().encode();
+    /** Describes the file to a node. {@code contents} is the result of {@link #end}. */
+    public SnapshotFileInfo describe(Contents contents) {
+        SnapshotPoint end = header().point();
+        return SnapshotFileInfo.newBuilder()
+                .setCluster(Uuids.bytes(header().cluster()))
+                .setBytes(contents.fileBytes())
+                .setDigest(contents.checksum())
+                .setIndex(end.index())
+                .setTerm(end.term())
+                .setChain(end.chain())
+                .setClusterTimeMs(end.clusterTimeMs())
+                .setWallTimeMs(end.wallTimeMs())
+                .setConfigurationIndex(end.configurationIndex())
+                .setConfiguration(
+                        ByteString.copyFrom(ConfigurationCodec.encode(end.configuration())))
+                .build();
     }
 
     /** See {@link StateReader#hasEmptyHistory}. */

@@ -4,18 +4,19 @@ import io.raftd.node.port.Inbox;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Input.UploadSnapshot.Step;
 import io.raftd.node.port.UploadStatus;
+import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.SnapshotConfirm;
 import io.raftd.protocol.wire.SnapshotFileInfo;
 import io.raftd.protocol.wire.SnapshotUpload;
 import io.raftd.protocol.wire.SnapshotUploaded;
+import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.server.call.ClientRequest;
 import io.raftd.server.call.ClientRequest.Arrival;
 import io.raftd.server.call.ClientRequest.Kind;
 import io.raftd.server.call.ClientResponse;
-import io.raftd.storage.snapshot.SnapshotHeader;
 
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -29,8 +30,14 @@ public final class UploadRequests {
     /** A snapshot file, as the client describes it. */
     private record Described(UUID cluster, Snapshot file) {
         static Described of(SnapshotFileInfo wire) {
-            SnapshotHeader header = SnapshotHeader.decode(wire.getHeader().toByteArray());
-            SnapshotPoint end = header.point();
+            SnapshotPoint end = new SnapshotPoint(
+                    wire.getIndex(),
+                    wire.getTerm(),
+                    wire.getChain(),
+                    wire.getClusterTimeMs(),
+                    wire.getWallTimeMs(),
+                    wire.getConfigurationIndex(),
+                    ConfigurationCodec.decode(wire.getConfiguration().toByteArray()));
             if (end.term() < 0 || end.clusterTimeMs() < 0 || wire.getBytes() <= 0) {
                 throw new IllegalArgumentException("the file's term, time or size is out of range");
             }
@@ -38,7 +45,8 @@ public final class UploadRequests {
                 throw new IllegalArgumentException("the file's digest is not a SHA-256");
             }
             return new Described(
-                    header.cluster(), new Snapshot(end, wire.getBytes(), wire.getDigest()));
+                    Uuids.uuid(wire.getCluster()),
+                    new Snapshot(end, wire.getBytes(), wire.getDigest()));
         }
     }
 

@@ -75,8 +75,7 @@ public record SnapshotHeader(UUID cluster, SnapshotPoint point) {
         return file(point.index(), point.term());
     }
 
-    /** Returns the bytes with which the file begins. */
-    public byte[] encode() {
+    byte[] encode() {
         byte[] configuration = ConfigurationCodec.encode(point.configuration());
         ByteBuffer b = ByteBuffer.allocate(FIXED + configuration.length);
         b.putLong(0, MAGIC).putInt(8, VERSION);
@@ -112,10 +111,7 @@ public record SnapshotHeader(UUID cluster, SnapshotPoint point) {
      *
      * @throws IllegalArgumentException if the header is invalid
      */
-    public static SnapshotHeader decode(byte[] bytes) {
-        if (bytes.length < FIXED) {
-            throw new IllegalArgumentException("a header of only " + bytes.length + " bytes");
-        }
+    static SnapshotHeader decode(byte[] bytes) {
         ByteBuffer b = ByteBuffer.wrap(bytes);
         int stored = b.getInt(CRC_AT);
         int actual = crc(bytes);
