@@ -75,19 +75,19 @@ _raftd_takes() {
 
 # Sets $verbs, $options and $arguments for verb $1. $rest holds the values of any further arguments.
 _raftd_place() {
-    verbs='' options='-h --help -V --version --config --detach --id --listen --advertise --data --bootstrap --join --autopilot --tls --cacert --cert --key --peer-cacert --peer-cert --peer-key --local-tls --tls-min-version --client-certs --token-ttl --accept-plain --insecure --election-timeout --heartbeat --leader-priority --zone --slow-write --segment-size --snapshot-log-size --snapshot-entries --keep-log --keep-log-size --max-request --max-txn-ops --max-state --history --etcd --metrics-listen --log-level --log-format --log-file --endpoints-file --pid-file --ready-file --enable-fault-injection' arguments=() rest=''
+    verbs='' options='-h --help -V --version --config --detach --id --listen --advertise --data --bootstrap --join --join-only --autopilot --tls --cacert --cert --key --peer-cacert --peer-cert --peer-key --local-tls --tls-min-version --client-certs --token-ttl --accept-plain --insecure --election-timeout --heartbeat --leader-priority --zone --slow-write --segment-size --snapshot-log-size --snapshot-entries --keep-log --keep-log-size --max-request --max-txn-ops --max-state --history --etcd --metrics-listen --log-level --log-format --log-file --endpoints-file --pid-file --ready-file --enable-fault-injection' arguments=() rest=''
     case $1 in
     '')
         verbs='start stop restart status reload check'
         ;;
     'start')
-        options='-h --help -V --version --config --id --listen --advertise --data --bootstrap --join --autopilot --tls --cacert --cert --key --peer-cacert --peer-cert --peer-key --local-tls --tls-min-version --client-certs --token-ttl --accept-plain --insecure --election-timeout --heartbeat --leader-priority --zone --slow-write --segment-size --snapshot-log-size --snapshot-entries --keep-log --keep-log-size --max-request --max-txn-ops --max-state --history --etcd --metrics-listen --log-level --log-format --log-file --endpoints-file --pid-file --ready-file --enable-fault-injection -o --output'
+        options='-h --help -V --version --config --id --listen --advertise --data --bootstrap --join --join-only --autopilot --tls --cacert --cert --key --peer-cacert --peer-cert --peer-key --local-tls --tls-min-version --client-certs --token-ttl --accept-plain --insecure --election-timeout --heartbeat --leader-priority --zone --slow-write --segment-size --snapshot-log-size --snapshot-entries --keep-log --keep-log-size --max-request --max-txn-ops --max-state --history --etcd --metrics-listen --log-level --log-format --log-file --endpoints-file --pid-file --ready-file --enable-fault-injection -o --output'
         ;;
     'stop')
         options='-h --help -V --version --config --data -o --output --force --timeout'
         ;;
     'restart')
-        options='-h --help -V --version --config --id --listen --advertise --data --bootstrap --join --autopilot --tls --cacert --cert --key --peer-cacert --peer-cert --peer-key --local-tls --tls-min-version --client-certs --token-ttl --accept-plain --insecure --election-timeout --heartbeat --leader-priority --zone --slow-write --segment-size --snapshot-log-size --snapshot-entries --keep-log --keep-log-size --max-request --max-txn-ops --max-state --history --etcd --metrics-listen --log-level --log-format --log-file --endpoints-file --pid-file --ready-file --enable-fault-injection -o --output --force --timeout'
+        options='-h --help -V --version --config --id --listen --advertise --data --bootstrap --join --join-only --autopilot --tls --cacert --cert --key --peer-cacert --peer-cert --peer-key --local-tls --tls-min-version --client-certs --token-ttl --accept-plain --insecure --election-timeout --heartbeat --leader-priority --zone --slow-write --segment-size --snapshot-log-size --snapshot-entries --keep-log --keep-log-size --max-request --max-txn-ops --max-state --history --etcd --metrics-listen --log-level --log-format --log-file --endpoints-file --pid-file --ready-file --enable-fault-injection -o --output --force --timeout'
         ;;
     'status')
         options='-h --help -V --version --config --data -o --output'

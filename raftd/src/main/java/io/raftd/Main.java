@@ -1,5 +1,7 @@
 package io.raftd;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.raftd.config.ConfigFile;
 import io.raftd.config.DaemonConfig;
 import io.raftd.config.ExitCode;
@@ -10,11 +12,13 @@ import io.raftd.config.SettingValues;
 import io.raftd.files.Build;
 import io.raftd.files.ProgramFiles;
 import io.raftd.host.Detachment;
-import io.raftd.host.FormerOptions;
+import io.raftd.host.IgnoredSignals;
 import io.raftd.host.InitCommands;
+import io.raftd.host.LastStart;
 import io.raftd.host.NodeLookup;
 import io.raftd.host.OutputPaths;
 import io.raftd.host.RestartCommand;
+import io.raftd.host.ShortStart;
 import io.raftd.host.StartCommand;
 import io.raftd.host.StopCommand;
 import io.raftd.host.TlsMarker;
@@ -27,6 +31,7 @@ import java.nio.file.Path;
 import java.security.Security;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,11 +62,20 @@ public final class Main {
         VerbOutput answer = new VerbOutput(false);
         try {
             Flags.Invocation invocation = new Flags(Build.describe(version())).parse(args);
+            // The launcher sets this to ask for the rest of a command that may be short.
+            boolean completes = Boolean.getBoolean("raftd.completes");
+            if (completes && (invocation.text() != null || !ShortStart.isWanted(invocation))) {
+                return 0;
+            }
             if (invocation.text() != null) {
                 System.out.print(invocation.text());
                 return 0;
             }
             answer = new VerbOutput(invocation.json());
+            if (completes) {
+                complete(new ShortStart(invocation));
+                return 0;
+            }
             return switch (invocation.verb()) {
                 case STATUS -> new InitCommands(invocation, answer).status();
                 case RELOAD -> new InitCommands(invocation, answer).reload();
@@ -80,14 +94,26 @@ public final class Main {
         }
     }
 
+    private static void complete(ShortStart start) {
+        try {
+            System.out.writeBytes(start.script().getBytes(UTF_8));
+        } catch (StorageFailure e) {
+            throw ExitException.of(e, start.data());
+        }
+    }
+
     private static int checkAndStart(Flags.Invocation invocation, VerbOutput answer)
             throws InterruptedException {
         Verb verb = invocation.verb();
+        // A SIGHUP may announce a change that comes too late for the next line.
+        AtomicBoolean hungUp = new AtomicBoolean();
+        if (verb != Verb.CHECK) {
+            IgnoredSignals.handle("HUP", () -> hungUp.set(true));
+        }
         SettingValues options = options(invocation);
         DaemonConfig config;
         Path logFile;
         try {
-            FormerOptions.require(options, verb == Verb.RUN ? "start" : verb.word());
             config = DaemonConfig.of(options);
             TlsMarker.check(config, options);
             logFile = Diagnostics.logFile(config, invocation.detach());
@@ -132,7 +158,16 @@ public final class Main {
         Supplier<SettingValues> reread = ConfigFile.isReadOnce(invocation.config())
                 ? () -> options
                 : () -> options(invocation);
-        Service service = new Service(config, version(), options, reread, diagnostics, answer);
+        Service service = new Service(
+                config,
+                version(),
+                new Service.Settings(
+                        options,
+                        reread,
+                        hungUp,
+                        LastStart.of(invocation.flags(), invocation.config(), options)),
+                diagnostics,
+                answer);
         ExitCode code = serve(config, service, verb, answer);
         diagnostics.flush();
         return code.number();

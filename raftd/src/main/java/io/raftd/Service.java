@@ -18,6 +18,8 @@ import io.raftd.disk.DiskThread;
 import io.raftd.files.FileProblem;
 import io.raftd.host.DataPathProblem;
 import io.raftd.host.IgnoredSignals;
+import io.raftd.host.LastStart;
+import io.raftd.host.LastStartFile;
 import io.raftd.host.MarkerFile;
 import io.raftd.host.NativeLibraries;
 import io.raftd.host.PortProbe;
@@ -56,9 +58,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -102,11 +102,8 @@ final class Service {
     /** The running node, or null until the port is bound. */
     private volatile @Nullable Daemon daemon;
 
-    /**
-     * Whether a SIGHUP has arrived. A SIGHUP during start-up cannot reach the node, so the reload
-     * is repeated once the node has started.
-     */
-    private volatile boolean reloadRequested;
+    private final AtomicBoolean reloadRequested;
+    private final LastStart start;
 
     /** The settings that are in force, which a reload can change. */
     private volatile List<SettingInfo> inForce;
@@ -123,21 +120,33 @@ final class Service {
     private volatile @Nullable DiskFiles directory;
 
     /**
-     * Creates the service. {@code options} holds the settings at start-up. On SIGHUP, the service
-     * calls {@code reread} to get the current settings, and compares the two sets.
+     * Where the node's settings come from.
+     *
+     * @param options the settings at start-up
+     * @param reread reads them again for a reload
+     * @param reloadRequested whether a SIGHUP has arrived. One during start-up cannot reach the
+     *     node, so the reload is repeated once the node has started.
+     * @param start what to store for the next start
      */
+    record Settings(
+            SettingValues options,
+            Supplier<SettingValues> reread,
+            AtomicBoolean reloadRequested,
+            LastStart start) {}
+
     Service(
             DaemonConfig config,
             String version,
-            SettingValues options,
-            Supplier<SettingValues> reread,
+            Settings settings,
             Diagnostics diagnostics,
             VerbOutput answer) {
         this.answer = answer;
         this.config = config;
         this.version = version;
-        this.options = options;
-        this.reread = reread;
+        this.options = settings.options;
+        this.reread = settings.reread;
+        this.reloadRequested = settings.reloadRequested;
+        this.start = settings.start;
         this.diagnostics = diagnostics;
         this.faults = config.faultInjection() ? new InjectedFaults() : null;
         this.pages = new MonitoringPages(config.data(), DaemonThreads.named("raftd-http"));
@@ -157,7 +166,7 @@ final class Service {
      * @param unlessRunning whether it is enough that another process runs this node
      */
     ExitCode run(boolean unlessRunning) throws InterruptedException {
-        Map<String, Runnable> ignored = handleSignals();
+        handleSignals();
         DiskFiles disk = unlessRunning
                 ? new StartCommand(config, options, answer).openUnlessRunning(this::openData)
                 : openData();
@@ -170,7 +179,6 @@ final class Service {
         diagnostics.openFile();
         TlsMarker.update(config, disk);
         NativeLibraries.unpackInto(config.data());
-        ignored.forEach(IgnoredSignals::handle);
         if (faults != null) {
             disk.delayFsyncs(faults.fsyncDelayMs());
         }
@@ -188,22 +196,14 @@ final class Service {
         }
     }
 
-    /** Installs the handlers. Returns the needed ones whose signals the caller has ignored. */
-    private Map<String, Runnable> handleSignals() {
-        Map<String, Runnable> ignored = new TreeMap<>();
-        Map<String, Runnable> needed =
-                Map.of("TERM", () -> stop(ExitCode.TERMINATED), "HUP", this::reload);
-        needed.forEach((signal, action) -> {
-            if (Signals.isIgnoring(Signals.handle(signal, action))) {
-                ignored.put(signal, action);
-            }
-        });
+    private void handleSignals() {
+        IgnoredSignals.handle("TERM", () -> stop(ExitCode.TERMINATED));
+        IgnoredSignals.handle("HUP", this::reload);
         Signals.handle("INT", () -> stop(ExitCode.INTERRUPTED));
         for (String signal : List.of("USR1", "USR2")) {
             // logrotate sends these. A log file that was moved is reopened by any message.
             Signals.handle(signal, () -> log.info("ignoring SIG{}", signal));
         }
-        return ignored;
     }
 
     /** Tells the other verbs of raftd how far the node has come. */
@@ -342,7 +342,8 @@ final class Service {
             throw PortProbe.notBound(Setting.LISTEN, config.listen(), bound.cause());
         }
         daemon = made;
-        if (reloadRequested) {
+        new LastStartFile(config.data()).write(start);
+        if (reloadRequested.get()) {
             reload();
         }
         Identity.Parent parent = found.opened().storage().parent();
@@ -509,7 +510,7 @@ final class Service {
     }
 
     private void reload() {
-        reloadRequested = true;
+        reloadRequested.set(true);
         Daemon running = daemon;
         NodeTls tls = running == null ? null : running.tls();
         if (tls != null) {

@@ -11,15 +11,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the manual's start script in each state of its cluster, and from each kind of caller. */
+/** Runs the manual's start scripts in each state of their cluster, and from each kind of caller. */
 @Tag("gate")
 class StartScriptIT {
     private static final String RUNS = """
             ```console
-            $ start() { %s start.sh >>said 2>&1 && raftctl health >>said || ! cat said; }
-            $ start & start && wait $!
+            $ run() { %s $1.sh >>said 2>&1 && raftctl health >>said || ! cat said; }
+            $ start() { run start; }
+            $ run create & run create && wait $!
             $ grep WARN cluster/*/raftd.log | grep refused  # exit 1
-            $ start
+            $ run create && start
             $ kill -9 $(cat cluster/n2/lock) && start
             $ kill -9 $(grep -h . cluster/*/lock); start & start && wait $!
             $ raftd stop --data cluster/n1 >said && start
@@ -38,7 +39,7 @@ class StartScriptIT {
         TestHost.needs("busybox", "true");
         List<String> page = Files.readAllLines(Sources.ROOT.resolve("raftctl/docs/start.md"));
         List<ConsoleExample> commands = new ArrayList<>(ConsoleExample.parse(page));
-        commands.removeIf(example -> !example.command().startsWith("cat >start.sh"));
+        commands.removeIf(example -> !example.command().matches("(?s)cat >(create|start).sh.*"));
         commands.addAll(ConsoleExample.parse(RUNS.formatted(caller).lines().toList()));
         try (ExampleSandbox sandbox = new ExampleSandbox(home)) {
             sandbox.verify(commands);

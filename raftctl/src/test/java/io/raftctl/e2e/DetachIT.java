@@ -114,6 +114,16 @@ class DetachIT extends ScriptedNode {
         assertThat(nodes()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"HUP", "USR1"})
+    void earlySignalDoesNotEndANodeInTheForeground(String signal) {
+        succeed("env --default-signal " + node + " --ready-file ready >out 2>&1 &"
+                + " until grep -q io.raftd.Main /proc/$!/cmdline; do :; done; kill -" + signal
+                + " $!;"
+                + " until [ -e ready ]; do grep -q . /proc/$!/cmdline || exit 1; sleep 0.05; done");
+        assertThat(succeed("raftd reload --data n1").out()).contains("n1 has reloaded");
+    }
+
     @Test
     void stopBeforeReadinessIsAFailure() {
         // Opening the pipe blocks the node after it has installed its signal handlers.

@@ -3,7 +3,6 @@ package io.raftctl.e2e;
 import io.raftctl.cli.Cli;
 import io.raftd.testing.Ended;
 import io.raftd.testing.Subprocess;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,7 +40,7 @@ public final class Launchers {
     }
 
     /** Runs a shell script in a directory. Both launchers are on its PATH. */
-    static Ended script(Path directory, Map<String, String> environment, String script) {
+    public static Ended script(Path directory, Map<String, String> environment, String script) {
         String path = "PATH=$1/raftd/bin:$1/raftctl/bin:$PATH\n";
         return run(
                 Subprocess.of("/bin/sh", "-c", path + script, "script", ROOT.toString())

@@ -96,7 +96,7 @@ class OwnedByAScriptIT extends ScriptedNode {
         assertFails(restart + " --tls absent", 2, "absent");
         assertFails("RAFTD_JAVA_OPTS=-Xbogus " + restart, 1, "Unrecognized option: -Xbogus");
         assertFails(restart.replace("--id n1", "--id n2").replace("n1=", "n2="), 66, "belongs to");
-        assertFails("raftd restart --data n1", 2, "raftd restart --data " + dir + "/n1 --id n1");
+        assertFails("raftd restart --data n1 --history never", 2, "'never'");
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String other = "127.0.0.1:" + taken.getLocalPort();
             assertFails(restart.replace(address, other), 67, "nothing changed");

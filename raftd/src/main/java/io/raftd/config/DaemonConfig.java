@@ -108,6 +108,13 @@ public record DaemonConfig(
                             "for a new cluster, put " + self + " into the list of every node"));
         }
 
+        static List<Endpoint> others(String id, List<Listed> bootstrap) {
+            return bootstrap.stream()
+                    .filter(listed -> !listed.node().equals(id))
+                    .map(listed -> Endpoint.parse(listed.address()))
+                    .toList();
+        }
+
         public List<String> addresses() {
             return Stream.concat(
                             bootstrap.stream().map(Listed::address),
@@ -151,17 +158,21 @@ public record DaemonConfig(
         Endpoint listen = options.get(Setting.LISTEN, Endpoint::parse);
         List<Listed> bootstrap = orEmpty(options.find(Setting.BOOTSTRAP, DaemonConfig::members));
         List<Endpoint> join = orEmpty(options.find(Setting.JOIN, Endpoint::parseList));
-        if (!bootstrap.isEmpty() && !join.isEmpty()) {
+        boolean joinOnly = options.isOn(Setting.JOIN_ONLY);
+        if (!bootstrap.isEmpty() && !join.isEmpty() && !joinOnly) {
             throw ExitException.usage(
                     "--bootstrap and --join cannot be used together",
                     "keep --bootstrap for a new cluster, or --join for an existing one");
         }
         Endpoint advertise = advertise(options, id, listen, bootstrap);
-        Seeds seeds = Seeds.of(
-                new Listed(id, advertise.toString()),
-                bootstrap,
-                join,
-                options.isOn(Setting.AUTOPILOT));
+        boolean autopilot = options.isOn(Setting.AUTOPILOT);
+        Seeds seeds = joinOnly
+                ? new Seeds(
+                        List.of(),
+                        join.isEmpty() ? Seeds.others(id, bootstrap) : join,
+                        autopilot,
+                        null)
+                : Seeds.of(new Listed(id, advertise.toString()), bootstrap, join, autopilot);
         requireDataInPlace(options);
         Duration electionTimeout = options.get(
                 Setting.ELECTION_TIMEOUT,

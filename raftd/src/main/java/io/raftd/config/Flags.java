@@ -4,6 +4,7 @@ import io.raftd.text.InvalidInputException;
 import io.raftd.units.Quantities;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -47,6 +48,9 @@ public final class Flags {
             To add a node later, use --join instead of --bootstrap. To listen for other
             machines, add --tls or --insecure. Without a command, the node runs in the
             foreground.
+
+            A node stores its settings and its Java options. To start it again, pass
+            only --data, and any options that should change.
             """;
     private static final String[] EXAMPLES = {
         "",
@@ -54,6 +58,7 @@ public final class Flags {
         "  raftd start --id n1 --listen 127.0.0.1:7001 --data n1 \\",
         "        --bootstrap n1=127.0.0.1:7001,n2=127.0.0.1:7002,n3=127.0.0.1:7003",
         "  raftd start --id n4 --listen 127.0.0.1:7004 --data n4 --join 127.0.0.1:7001",
+        "  raftd restart --data n4 --log-level debug",
         "  raftd status --data n4",
         "  raftd stop --data n4",
         "  raftd --config /etc/raftd/raftd.toml",
@@ -116,7 +121,27 @@ public final class Flags {
             Duration timeout,
             boolean force,
             @Nullable Long pid,
-            boolean json) {}
+            boolean json) {
+        /** Returns the arguments that repeat this command, without the node's settings. */
+        public List<String> verbWords() {
+            List<String> words = new ArrayList<>();
+            if (verb != Verb.RUN) {
+                words.add(verb.word());
+            } else if (detach) {
+                words.add(DETACH);
+            }
+            if (verb.stops()) {
+                words.add(TIMEOUT + "=" + timeout.toMillis() + "ms");
+            }
+            if (force) {
+                words.add(FORCE);
+            }
+            if (json) {
+                words.add(OUTPUT + "=json");
+            }
+            return words;
+        }
+    }
 
     public Flags(String version) {
         CommandSpec raftd = spec(version, Verb.RUN).name("raftd");
@@ -240,11 +265,12 @@ public final class Flags {
         String fallback = setting.fallback() == null ? "" : " Default: " + setting.fallback();
         OptionSpec.Builder option =
                 OptionSpec.builder(setting.flag()).description(setting.description() + fallback);
-        return setting.parameter() == null
-                ? option.type(boolean.class)
-                        .arity(setting.fallback() == null ? "0" : "0..1")
-                        .paramLabel("BOOLEAN")
-                : option.type(String.class).paramLabel(setting.parameter());
+        if (setting.parameter() != null) {
+            return option.type(String.class).paramLabel(setting.parameter());
+        }
+        // Without an arity, a switch takes a value only after an equals sign.
+        option.type(boolean.class).paramLabel("BOOLEAN");
+        return setting.fallback() == null ? option : option.arity("0..1");
     }
 
     CommandSpec spec() {

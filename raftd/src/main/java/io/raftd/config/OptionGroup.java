@@ -8,7 +8,9 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** The headings under which the help and the man page list raftd's options. */
 public enum OptionGroup {
-    NODE("The node", "id listen data bootstrap join advertise zone autopilot config timeout"),
+    NODE(
+            "The node",
+            "id listen data bootstrap join join-only advertise zone autopilot config timeout"),
     SECURITY(
             "Security",
             "tls insecure client-certs token-ttl accept-plain cacert cert key peer-cacert"

@@ -96,10 +96,13 @@ public record Protection(Map<String, String> entries) {
         return UUID.nameUUIDFromBytes(all.getBytes(UTF_8)).toString();
     }
 
+    public boolean hasTls() {
+        return entries.containsKey(Setting.TLS.key());
+    }
+
     /** Returns the keys of the entries that a running node lacks, or has with another value. */
     public List<String> missingIn(Protection running) {
-        if (entries.containsKey(Setting.TLS.key())
-                && !running.entries.containsKey(Setting.TLS.key())) {
+        if (hasTls() && !running.hasTls()) {
             return List.of(Setting.TLS.key());
         }
         List<String> missing = entries.keySet().stream()
@@ -116,7 +119,7 @@ public record Protection(Map<String, String> entries) {
                 node + " still runs without the new setting of " + Phrases.and(missing),
                 List.of("deny", "roles").containsAll(missing)
                         ? "raftd reload --data " + ShellWord.of(data)
-                        : "raftd restart with all its options, or restart its service");
+                        : "raftd restart with the new settings, or restart its service");
     }
 
     /** A file may have been named through different links. */

@@ -37,6 +37,11 @@ public enum Setting {
             null,
             "Join an existing cluster, which has nodes at these addresses. An empty"
                     + " node waits until `raftctl member add` or the autopilot adds it."),
+    JOIN_ONLY(
+            null,
+            null,
+            "Never create a cluster, and use the addresses in --bootstrap only to join one."
+                    + " A node that starts with its stored settings always has this option."),
     AUTOPILOT(
             null,
             null,

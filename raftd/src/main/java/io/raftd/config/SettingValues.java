@@ -113,6 +113,8 @@ public final class SettingValues {
         for (Setting setting : Setting.values()) {
             values.put(setting.key(), comparable(setting));
         }
+        // It matters only at a start, so it is no reason for a restart.
+        values.remove(Setting.JOIN_ONLY.key());
         values.put("[backup]", backupInterval().toString());
         return values;
     }

@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URLDecoder;
 import java.net.URLEncoder;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -23,6 +26,27 @@ public record SettingsInEffect(
     /** Returns the value of a setting, which is empty if it has none. */
     public String value(Setting setting) {
         return values.getOrDefault(setting.key(), "");
+    }
+
+    /** Returns the flags that give the settings these values. */
+    public Map<Setting, String> flags() {
+        Map<String, String> defaults =
+                SettingValues.of(Map.of(), Map.of(), null).comparable();
+        Map<Setting, String> flags = new EnumMap<>(Setting.class);
+        for (Setting setting : Setting.values()) {
+            if (!value(setting).isEmpty() && !value(setting).equals(defaults.get(setting.key()))) {
+                flags.put(setting, value(setting));
+            }
+        }
+        return flags;
+    }
+
+    /** Returns what is in effect beyond the {@link #flags}, because only a file can set it. */
+    public List<String> beyondFlags() {
+        SettingValues flagged = SettingValues.of(flags(), Map.of(), null);
+        List<String> keys = new ArrayList<>(protection.missingIn(Protection.of(flagged)));
+        keys.addAll(flagged.needRestart(values, null));
+        return keys;
     }
 
     /** Returns one line, which {@link #parse} reads. */

@@ -110,7 +110,7 @@ record DirectoryHolder(
                 || state != null && state.directory().equals(RunState.nameOf(directory));
     }
 
-    static @Nullable RunState noteOf(Path lock) throws IOException {
+    private static @Nullable RunState noteOf(Path lock) throws IOException {
         return RunState.parse(DirectoryLock.read(lock).note());
     }
 

@@ -11,8 +11,8 @@ import java.lang.invoke.MethodHandle;
 import java.util.Map;
 
 /**
- * Handles signals that the caller has ignored, as nohup does, for which the JVM installs no
- * handler. The launcher must not reset them, because a hang-up could then end the starting JVM.
+ * Handles signals that the process has inherited as ignored, for which the JVM installs no handler.
+ * Both nohup and the launcher ignore SIGHUP, which would otherwise end the starting JVM.
  */
 public final class IgnoredSignals {
     /** POSIX fixes these numbers. */
@@ -20,9 +20,16 @@ public final class IgnoredSignals {
 
     private IgnoredSignals() {}
 
-    /** Runs {@code action} at each signal with this name, HUP or TERM. */
-    @SuppressWarnings("restricted") // the launcher allows native access
+    /** Runs {@code action} at each signal with this name, HUP or TERM, even if it was ignored. */
     public static void handle(String name, Runnable action) {
+        if (Signals.isIgnoring(Signals.handle(name, action))) {
+            stopIgnoring(name);
+            Signals.handle(name, action);
+        }
+    }
+
+    @SuppressWarnings("restricted") // the launcher allows native access
+    private static void stopIgnoring(String name) {
         Linker linker = Linker.nativeLinker();
         SymbolLookup libc = linker.defaultLookup();
         MethodHandle signal = linker.downcallHandle(
@@ -33,6 +40,5 @@ public final class IgnoredSignals {
         } catch (Throwable e) {
             throw new IllegalStateException("cannot handle SIG" + name, e);
         }
-        Signals.handle(name, action);
     }
 }

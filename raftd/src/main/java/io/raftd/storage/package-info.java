@@ -32,6 +32,7 @@
  *
  * <pre>
  *   lock, .raftd                    locked while a process uses the directory
+ *   .last-start                     the settings of the last start, as Java properties
  *   .member-limits                  the state limits that the other members last reported
  *   .rights-revision                how recent the users and roles must be before they count
  *   .log-rewritten                  empty; a repair of lost files may have left a gap or an

@@ -23,11 +23,16 @@ public final class TestHost {
         needs("strace", "-o", "/dev/null", "true");
     }
 
+    /** Requires root, which alone can do {@code what}. */
+    public static void needsRoot(String what) {
+        if (!isRoot()) {
+            missing("only root can " + what);
+        }
+    }
+
     /** Requires root, and the tools to create and mount file systems. */
     public static void needsMounts() throws IOException {
-        if (!isRoot()) {
-            missing("only root can mount file systems");
-        }
+        needsRoot("mount file systems");
         needs("losetup", "--version");
         needs("mkfs.ext4", "-V");
     }

@@ -5,7 +5,6 @@ import io.raftctl.cluster.view.Quorum;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +24,7 @@ final class VoterCheck implements Rule {
     }
 
     /**
-     * The nodes of a --bootstrap list found a cluster if all of them are empty. That splits the
+     * The nodes of a --bootstrap list create a cluster if all of them are empty. That splits the
      * brain exactly if the other voters still have a quorum.
      */
     private static void checkBootstrap(ClusterView view, List<Finding> findings) {
@@ -42,13 +41,15 @@ final class VoterCheck implements Rule {
         holders.forEach((listed, nodes) -> findings.add(Finding.of(
                         FindingCode.STALE_BOOTSTRAP,
                         nodes,
-                        Phrases.and(listed) + " would found a second cluster on "
+                        Phrases.and(listed) + " would create a second cluster on "
                                 + (listed.size() == 1 ? "an empty disk" : "empty disks"),
                         Step.run("member", "list"))
                 .advising(List.of(
-                        Step.note("The voters that --bootstrap lacks have a quorum."),
-                        Step.of("list all voters in --bootstrap on " + Phrases.and(nodes)
-                                + ", or use --join instead; then restart there")))
+                        Step.note(
+                                "The other voters have a quorum without the nodes in --bootstrap."),
+                        Step.of("from now on, start " + Phrases.and(nodes)
+                                + " without that list: raftd restart --data DIR"),
+                        Step.of("under a supervisor, replace the list with --join, and restart")))
                 .groupedBy(listed)
                 .with("bootstrap", listed)));
     }

@@ -28,7 +28,6 @@ import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.text.TypedText;
 import io.raftd.units.Times;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -78,6 +77,7 @@ public final class RestartCommand extends Verb {
                   6   refused; nothing changed
                   11  stopped on the way
                 $ raftctl restart -- ssh {host} sudo systemctl restart raftd
+                $ raftctl restart -- raftd restart --data cluster/{id}
                 $ raftctl restart --dry-run -- docker restart raftd-{id}
                 $ raftctl restart --yes --pause 2m --skip n3 -- ./upgrade.sh {host}
                 """);

@@ -120,7 +120,7 @@ class ConfigurationCheckTest {
         FactsFixture grown = new FactsFixture();
         grown.node("n1", status -> status.addBootstrap(FactsFixture.member("n1")));
         assertThat(grown.finding(FindingCode.STALE_BOOTSTRAP).message())
-                .isEqualTo("n1 would found a second cluster on an empty disk");
+                .isEqualTo("n1 would create a second cluster on an empty disk");
         grown.node("n1", status -> status.addBootstrap(FactsFixture.member("n2")));
         assertThat(grown.codes()).isEmpty();
     }

@@ -3,7 +3,6 @@ package io.raftd.storage.file;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.text.Advice;
 import io.raftd.text.Step;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
@@ -41,6 +40,9 @@ public final class DirectoryLayout {
 
     /** An empty file which says that the keys have been behind TLS. It outlasts a recovery. */
     public static final String HAD_TLS = ".had-tls";
+
+    /** The settings of the node's last start. They outlast a recovery. */
+    public static final String LAST_START = ".last-start";
 
     /** Begins the name of a folder with the data of an earlier node, which raftd ignores. */
     public static final String OLD = "old-";

@@ -39,7 +39,7 @@ public final class DirectoryLock implements Closeable {
      * The second lock file. Directory listings and shell wildcards omit this hidden file, so it is
      * unlikely to be deleted.
      */
-    static final String HIDDEN = ".raftd";
+    public static final String HIDDEN = ".raftd";
 
     /** The range that is locked. Those who stop the holder take turns by the byte after it. */
     public static final long LOCKED_BYTES = 1 << 20;

@@ -1,0 +1,221 @@
+package io.raftd.host;
+
+import io.raftd.config.DaemonConfig;
+import io.raftd.config.ExitException;
+import io.raftd.config.Flags;
+import io.raftd.config.Protection;
+import io.raftd.config.Setting;
+import io.raftd.config.SettingValues;
+import io.raftd.config.SettingsInEffect;
+import io.raftd.storage.Identity;
+import io.raftd.storage.file.DirectoryLock;
+import io.raftd.storage.file.DiskFiles;
+import io.raftd.text.Phrases;
+import io.raftd.text.ShellWord;
+import io.raftd.text.TerminalText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Completes a command that names only a data directory, such as {@code raftd start --data DIR},
+ * with the settings of the node's last start.
+ *
+ * <p>The heap must be known before the node's JVM starts. So the launcher runs this in a JVM of its
+ * own, and then starts over with the result. Every node thus runs with a full command line.
+ */
+public final class ShortStart {
+    private final Flags.Invocation invocation;
+    private final Path data;
+    private final LastStartFile file;
+
+    /** Says where the settings came from. */
+    private String source;
+
+    public ShortStart(Flags.Invocation invocation) {
+        this.invocation = invocation;
+        data = DaemonConfig.data(SettingValues.of(invocation.flags(), Map.of(), null));
+        file = new LastStartFile(data);
+        source = file.path().toString();
+    }
+
+    /** Returns whether the command lacks the settings of a node, but says where they are. */
+    public static boolean isWanted(Flags.Invocation invocation) {
+        return !invocation.verb().isForRunningNode()
+                && invocation.config() == null
+                && invocation.flags().containsKey(Setting.DATA)
+                && !invocation.flags().containsKey(Setting.ID);
+    }
+
+    public Path data() {
+        return data;
+    }
+
+    /** Returns the shell commands that set the full command's variables and arguments. */
+    public String script() {
+        try {
+            LastStart last = lastStart();
+            List<String> arguments = arguments(last);
+            String script = environment(last) + "set --"
+                    + arguments.stream()
+                            .map(word -> " " + ShellWord.of(word))
+                            .collect(Collectors.joining());
+            String config = last.options().get(LastStart.CONFIG);
+            System.err.println(TerminalText.escape("raftd: using the settings in " + source
+                    + (config == null ? "" : " and " + config)));
+            return script;
+        } catch (IOException e) {
+            throw ExitException.usage(DataPathProblem.unusable(data, e));
+        }
+    }
+
+    private LastStart lastStart() throws IOException {
+        String note = file.readOwn(DirectoryLock.HIDDEN);
+        RunState state = RunState.parse(note.substring(note.indexOf('\n') + 1));
+        SettingsInEffect noted =
+                state == null || state.phase() == RunState.Phase.STARTING ? null : state.settings();
+        if (state != null && noted != null && !RunState.isOfNodeThatRemembers(note)) {
+            LastStart last = ofRelease200(state, noted);
+            // The next start replaces the note, even if it fails.
+            file.write(last);
+            return last;
+        }
+        LastStart last = file.read();
+        if (last == null) {
+            throw Files.exists(data.resolve(Identity.FILE))
+                    ? refusal(data + " does not say how its node was started", data)
+                    : empty("--id ID --listen HOST:PORT ");
+        }
+        return last;
+    }
+
+    /** 2.0.0 notes the values of its settings in its lock. Only its process knows the rest. */
+    private LastStart ofRelease200(RunState state, SettingsInEffect noted) throws IOException {
+        if (!state.directory().equals(RunState.nameOf(data.toRealPath()))) {
+            throw copied(data);
+        }
+        boolean tls = noted.protection().hasTls();
+        DirectoryHolder holder = DirectoryHolder.of(data);
+        NodeCommandLine node = holder == null ? null : holder.commandLine();
+        Path directory = node == null ? null : node.process().workingDirectory().orElse(null);
+        if (node != null && directory != null) {
+            source = "the command line of " + node.process();
+            return LastStart.of(
+                    node.flags(), node.config(), node.process().environment(), directory, tls);
+        }
+        List<String> lost = noted.beyondFlags();
+        if (!lost.isEmpty()) {
+            throw ExitException.usage(
+                    "raftd 2.0.0 has not stored the node's " + Phrases.and(lost),
+                    "start it once with its --config FILE and its other options");
+        }
+        source = data.resolve(DirectoryLock.HIDDEN)
+                + ", where 2.0.0 has stored no Java options and no --config";
+        return LastStart.of(noted.flags(), null, Map.of(), data, tls);
+    }
+
+    private List<String> arguments(LastStart last) throws IOException {
+        if (LastStart.PIPE.equals(last.options().get(LastStart.CONFIG))) {
+            throw refusal(
+                    "the node read its configuration from a pipe, which was not stored", data);
+        }
+        if (invocation.flags().containsKey(Setting.BOOTSTRAP)) {
+            throw ExitException.usage(
+                    "--bootstrap needs --id, because the stored settings never create a cluster",
+                    "leave out --bootstrap, or pass all of the node's options");
+        }
+        Map<String, String> options = new TreeMap<>(last.options());
+        options.putAll(LastStart.options(invocation.flags(), Path.of("").toAbsolutePath()));
+        options.put(Setting.JOIN_ONLY.flag(), "true");
+        // The list also gives the node's own address, which is outdated once the node has moved.
+        String list = options.get(Setting.BOOTSTRAP.flag());
+        if (list != null && (changes(last, Setting.LISTEN) || changes(last, Setting.ADVERTISE))) {
+            options.remove(Setting.BOOTSTRAP.flag());
+            options.putIfAbsent(Setting.JOIN.flag(), list.replaceAll("[^,]*=", ""));
+        }
+        List<String> arguments = new ArrayList<>(invocation.verbWords());
+        arguments.addAll(LastStart.arguments(options));
+
+        Flags.Invocation full = new Flags("").parse(arguments.toArray(String[]::new));
+        SettingValues settings = SettingValues.of(full.flags(), Map.of(), full.config());
+        if (last.tls() && !Protection.of(settings).hasTls()) {
+            throw ExitException.usage(
+                    "the node ran with TLS, but its settings no longer have it",
+                    "add --tls DIR",
+                    "to run without TLS, pass all of the node's options and --insecure");
+        }
+        requireCluster(DaemonConfig.id(settings), settings);
+        return arguments;
+    }
+
+    private boolean changes(LastStart last, Setting setting) {
+        String given = invocation.flags().get(setting);
+        return given != null && !given.equals(last.options().get(setting.flag()));
+    }
+
+    /** Only a member, or a node that was meant to join, has a use for the stored settings. */
+    private void requireCluster(String id, SettingValues settings) throws IOException {
+        if (invocation.flags().containsKey(Setting.JOIN)) {
+            return;
+        }
+        Identity identity;
+        try (DiskFiles files = DiskFiles.openUnlocked(data)) {
+            identity = Files.exists(data.resolve(Identity.FILE)) ? Identity.read(files) : null;
+        }
+        if (identity == null) {
+            throw empty("");
+        }
+        boolean staysUp =
+                invocation.verb() != Flags.Verb.RESTART && DirectoryHolder.of(data) != null;
+        if (identity.cluster() == null && !settings.has(Setting.JOIN) && !staysUp) {
+            throw ExitException.usage(
+                    id + " is in no cluster yet, and the stored settings never create one",
+                    "to create one, repeat its first command with --id and --bootstrap",
+                    "to join one, add --join HOST:PORT");
+        }
+    }
+
+    private String environment(LastStart last) {
+        Map<String, String> variables = new TreeMap<>(last.variables());
+        variables.keySet().removeAll(System.getenv().keySet());
+        String given = System.getenv().getOrDefault(JavaOptions.VARIABLE, "");
+        String stored = last.variables().getOrDefault(JavaOptions.VARIABLE, "");
+        variables.put(JavaOptions.VARIABLE, JavaOptions.restore(stored, given));
+        StringBuilder script = new StringBuilder();
+        variables.forEach((name, value) ->
+                script.append("export " + name + "=" + ShellWord.of(value) + "\n"));
+        // Java options can have relative paths, which mean what they meant to their author.
+        if (given.isBlank()) {
+            script.append("cd " + ShellWord.of(last.workingDirectory()) + " 2>/dev/null || cd "
+                    + ShellWord.of(data) + "\n");
+        }
+        return script.toString();
+    }
+
+    private ExitException empty(String lacking) {
+        return ExitException.usage(
+                data + " holds no node's data",
+                "to join a cluster: raftd start " + lacking + "--data " + ShellWord.of(data)
+                        + " --join HOST:PORT",
+                "to create a cluster: raftd --help");
+    }
+
+    static ExitException copied(Path data) {
+        return refusal(
+                data + " was copied or moved, so its stored settings may be those of another node",
+                data);
+    }
+
+    /** Returns the error for settings that cannot be used. */
+    static ExitException refusal(String problem, Path data) {
+        return ExitException.usage(
+                problem,
+                "start it once with all its options: raftd start --id ID --listen HOST:PORT --data "
+                        + ShellWord.of(data) + " ...");
+    }
+}
