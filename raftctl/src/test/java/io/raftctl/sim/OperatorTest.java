@@ -1,11 +1,15 @@
 package io.raftctl.sim;
 
+import static io.raftd.sim.SimPlan.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.cli.VerbThread;
 import io.raftd.fixture.Sample;
 import io.raftd.sim.JudgedShares;
 import io.raftd.sim.Judgements;
+import io.raftd.sim.SeededRandom;
+import io.raftd.sim.SimNode;
+import io.raftd.sim.Simulator;
 import io.raftd.sim.Violation;
 import io.raftd.testing.TestRun;
 import java.io.IOException;
@@ -13,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +34,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs seeds of the simulated operator. {@code -Dseed=N -Dscale=0} runs one. The timeline of each
@@ -155,6 +162,39 @@ class OperatorTest {
     @Timeout(value = 1, unit = TimeUnit.DAYS)
     void connectedMajorityElectsALeaderForManySeeds() {
         run(TestRun.freshSeed(), TestRun.scaled(5 * BATCH), OperatorTest::elections);
+    }
+
+    /** The operator takes the first advice about each waiting node, and nothing else. */
+    @ParameterizedTest
+    @CsvSource({"3, 1", "5, 1", "5, 2"})
+    void adviceForWaitingNodesRestoresTheSpareVoters(int voters, int lost) {
+        Simulator world =
+                Simulator.operated(OperatedRun.plan(1, voters + lost, 1000), voters, 0, 200);
+        Troubles troubles = new Troubles(world);
+        Truth truth = new Truth(world, troubles);
+        Writer writer = new Writer(world);
+        Workstation raftctl = new CommandCheck(truth, writer).raftctl();
+        assertThat(writer.commitsWithin(20 * SECOND)).isTrue();
+        world.run(SECOND);
+        List<String> endpoints = truth.addressesOfVoters();
+        for (int i = 1; i <= lost; i++) {
+            troubles.scrap(world.node("n" + i));
+            SimNode joiner = world.node("n" + (voters + i));
+            joiner.commandLine().join(endpoints);
+            troubles.startEmpty(joiner);
+        }
+        world.run(2 * Troubles.GRACE);
+
+        AdviceCheck advice = new AdviceCheck(truth, writer, raftctl, new SeededRandom(1));
+        for (int i = 0; i < lost; i++) {
+            Workstation.Result doctor = raftctl.run("doctor");
+            advice.follow(doctor.objects("findings").stream()
+                    .filter(finding -> Workstation.text(finding, "code").equals("WAITING"))
+                    .map(finding -> Workstation.objects(finding, "steps"))
+                    .findFirst()
+                    .orElseThrow(() -> new AssertionError(doctor)));
+        }
+        assertThat(truth.voters()).hasSize(voters).allMatch(truth::isSound);
     }
 
     @Test

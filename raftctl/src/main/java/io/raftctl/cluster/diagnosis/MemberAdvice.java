@@ -339,6 +339,11 @@ public record MemberAdvice(ClusterView view) {
         if (node.isLearner()) {
             return List.of(start, remove("if its disk is lost:", node).otherwise());
         }
+        for (JoinerView joiner : JoinerView.newcomers(view)) {
+            if (node.equals(replaceableBy(joiner))) {
+                return List.of(start, takeOver(node, joiner).otherwise());
+            }
+        }
         List<Step> steps = new ArrayList<>(List.of(
                 start,
                 Step.manual(
@@ -414,7 +419,8 @@ public record MemberAdvice(ClusterView view) {
     /**
      * Returns the steps that make a joiner a member. If an existing member has the joiner's id or
      * address, the advice is to replace that member with the joiner. The exception is a member that
-     * is still running with its data.
+     * is still running with its data. A new node is first offered as the replacement of a dead
+     * voter, because that voter would otherwise still count towards the size of the quorum.
      */
     public List<Step> join(JoinerView joiner) {
         String id = joiner.id();
@@ -455,7 +461,13 @@ public record MemberAdvice(ClusterView view) {
             return List.of();
         }
         if (others.isEmpty()) {
-            return List.of(Step.run("member", "add", id, joiner.address()));
+            List<String> add = List.of("member", "add", id, joiner.address());
+            NodeView dead = deadVoterFor(joiner);
+            return dead == null
+                    ? List.of(Step.run(add))
+                    : List.of(
+                            takeOver(dead, joiner),
+                            Step.note("if " + dead.name() + " will come back:").command(add));
         }
         NodeView old = others.getFirst();
         if (old.isLearner()) {
@@ -473,6 +485,38 @@ public record MemberAdvice(ClusterView view) {
                         sameId && HostPort.same(joiner.address(), old.address())
                                 ? List.of()
                                 : joiner.address()));
+    }
+
+    /** Returns the dead voter that {@link #join} offers to replace with this new node, or null. */
+    public @Nullable NodeView replaceableBy(JoinerView joiner) {
+        NodeView dead = deadVoterFor(joiner);
+        return dead != null && join(joiner).contains(takeOver(dead, joiner)) ? dead : null;
+    }
+
+    /**
+     * Returns a voter of which there is no sign of life, and which has no successor with its own id
+     * or address. Several new nodes get different voters, as long as there are enough.
+     */
+    private @Nullable NodeView deadVoterFor(JoinerView joiner) {
+        List<NodeView> dead = view.members().stream()
+                .filter(node -> node.isVoter()
+                        && !node.isReachable()
+                        && !node.isBusy()
+                        && node.witness() == null
+                        && !answersLeader(node)
+                        && MemberLookup.newAddress(view, node) == null
+                        && view.allCalled(node.name()).size() == 1
+                        && JoinerView.all(view).stream().noneMatch(each -> each.collidesWith(node)))
+                .toList();
+        long earlier = JoinerView.newcomers(view).stream()
+                .filter(other -> other.id().compareTo(joiner.id()) < 0)
+                .count();
+        return dead.isEmpty() ? null : dead.get((int) (earlier % dead.size()));
+    }
+
+    private static Step takeOver(NodeView dead, JoinerView joiner) {
+        return Step.of("if " + dead.name() + " is gone for good:")
+                .command("member", "replace", dead.name(), joiner.id(), joiner.address());
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.raftctl.dashboard.view;
 
 import io.raftctl.cluster.diagnosis.JoinerView;
+import io.raftctl.cluster.diagnosis.MemberAdvice;
 import io.raftctl.cluster.diagnosis.ZoneReport;
 import io.raftctl.cluster.timeline.HealedSplit;
 import io.raftctl.cluster.view.ClusterView;
@@ -14,7 +15,6 @@ import io.raftctl.dashboard.canvas.Sparkline;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
 import io.raftd.protocol.wire.Status;
-
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -139,7 +139,9 @@ final class Overview implements View<NodeItem> {
                     canvas,
                     "",
                     joiner.id() + " at " + joiner.address() + " waits to join"
-                            + (mayChange ? "; press A to add it" : ""),
+                            + (mayChange
+                                    ? howToAdmit(joiner, Objects.requireNonNull(state.polled()))
+                                    : ""),
                     CellStyle.STRONG);
         }
         if (state.polled() != null && state.polled().joint()) {
@@ -150,6 +152,15 @@ final class Overview implements View<NodeItem> {
                     CellStyle.PLAIN);
         }
         return block;
+    }
+
+    private static String howToAdmit(JoinerView joiner, ClusterView cluster) {
+        NodeView dead = new MemberAdvice(cluster).replaceableBy(joiner);
+        return dead == null
+                ? "; press A to add it"
+                : ". If " + dead.name() + " is gone for good, select " + dead.name()
+                        + " and press X to replace it. Otherwise press A to add " + joiner.id()
+                        + ".";
     }
 
     private static boolean hasHistory(ClusterView cluster) {

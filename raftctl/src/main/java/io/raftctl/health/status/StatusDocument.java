@@ -101,10 +101,10 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
         page.line(joiner.getNode() + " at " + joiner.getAddress() + " waits to join");
         MemberAdvice advice = new MemberAdvice(view);
         JoinerView waiting = JoinerView.of(joiner);
-        if (advice.twinOf(waiting) == null) {
+        if (advice.twinOf(waiting) == null && advice.replaceableBy(waiting) == null) {
             page.next(commands.address(joinCommand(joiner)));
         } else {
-            advice.join(waiting).forEach(page::next);
+            page.next(Steps.lines(commands.address(advice.join(waiting))).toArray(String[]::new));
         }
     }
 

@@ -130,6 +130,22 @@ class StatusCommandTest {
     """.formatted(cluster.node(2).status().getAddress()));
     }
 
+    @Test
+    void offersAWaitingNodeFirstAsTheReplacementOfADeadVoter() {
+        cluster.node(3).down();
+        cluster.on(
+                OpCase.STATUS,
+                (node, request, body) -> Answer.of(Response.newBuilder()
+                        .setStatus(node.status()
+                                .clearPeers()
+                                .addJoiners(joiner("n4", "the disk of n4..")))));
+        assertThat(cluster.cli().run("status").out()).endsWith("""
+              next: if n3 is gone for good: raftctl member replace n3 n4 n4.example:7001
+                    if n3 will come back: raftctl member add n4 n4.example:7001
+            """);
+        assertThat(cluster.cli().run("dashboard", "--once").out()).contains("select n3");
+    }
+
     private static Joiner.Builder joiner(String id, String disk) {
         return Joiner.newBuilder()
                 .setNode(id)
