@@ -6,23 +6,26 @@ import io.raftctl.cli.Option;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
+import io.raftctl.cluster.view.ClusterView;
+import io.raftctl.cluster.view.NodeView;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.NodeId;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.text.Phrases;
 import io.raftd.text.TypedText;
-
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl member reconfigure} brings the cluster to the listed voters and learners. */
 final class MemberReconfigureCommand extends Verb {
-    private final Value<String> voterList =
-            syntax.text("ID=ADDR,...", "all voters with their addresses").required();
+    private final Value<String> voterList = syntax.text(
+                    "ID=ADDR,...", "all voters; a member or a waiting node needs only its ID")
+            .required();
     private final Option<String> learnerList = syntax.text("--learners ID=ADDR,...", """
-            all learners with their addresses; by default, there are none
+            all learners, in the same form; by default, there are none
             """);
     private final Value<Duration> stallTimeout = SharedOptions.joinStall(syntax);
     private final ChangeOptions options = new ChangeOptions(syntax);
@@ -36,6 +39,7 @@ final class MemberReconfigureCommand extends Verb {
                 nodes run.
                 Prints 'unchanged' if the members are already as listed. Exit code 11 means that the
                 change is not complete. Run the same command again to continue.
+                $ raftctl member reconfigure n1,n2,n4
                 $ raftctl member reconfigure n1=10.0.0.1:7001,n2=10.0.0.2:7001,n4=10.0.0.4:7001
                 $ raftctl member reconfigure n1=10.0.0.1:7001 --learners n2=10.0.0.2:7001
                 $ raftctl member reconfigure n1=10.0.0.1:7001 --dry-run
@@ -44,7 +48,7 @@ final class MemberReconfigureCommand extends Verb {
 
     @Override
     protected void run() {
-        Map<String, Endpoint> wanted = new LinkedHashMap<>();
+        Map<String, @Nullable Endpoint> wanted = new LinkedHashMap<>();
         parse(voterList.get(), wanted);
         List<String> voters = List.copyOf(wanted.keySet());
         if (learnerList.get() != null) {
@@ -55,7 +59,8 @@ final class MemberReconfigureCommand extends Verb {
                 new ChangeDescription(Phrases.and(wanted.keySet()) + done, List.of(), true);
         try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             Reconfiguration change = new Reconfiguration(changes, globals());
-            wanted.forEach((id, address) -> change.want(id, address, voters.contains(id)));
+            addresses(wanted, changes.view())
+                    .forEach((id, address) -> change.want(id, address, voters.contains(id)));
             change.findLeavingVoters();
             String question = question(voters, change.steps());
             if (change.isOneChange()) {
@@ -74,25 +79,66 @@ final class MemberReconfigureCommand extends Verb {
         }
     }
 
-    private static void parse(String list, Map<String, Endpoint> wanted) {
+    /** Adds the members of a list. One that is named only by its id gets no address. */
+    private static void parse(String list, Map<String, @Nullable Endpoint> wanted) {
         // Reject an empty item, which may come from an unset shell variable. If the item were
         // skipped, the member that it was meant to name would be removed.
         for (String part : TypedText.strictItems(list)) {
             int equals = part.indexOf('=');
-            if (equals < 0) {
-                throw Failure.usage("'" + part + "' is not ID=HOST:PORT")
-                        .withNext("list the members, such as n1=10.0.0.1:7001,n2=10.0.0.2:7001");
+            if (equals < 0 && !NodeId.isValid(part)) {
+                throw Failure.usage("'" + part + "' is neither ID nor ID=HOST:PORT")
+                        .withNext("list the members, such as n1,n2,n4=10.0.0.4:7001");
             }
-            String id = NodeId.parse(part.substring(0, equals));
-            Endpoint address = MemberArguments.address(part.substring(equals + 1));
-            if (wanted.containsValue(address)) {
-                throw Failure.usage(address + " is named twice")
-                        .withNext("give each member its own address");
-            }
-            if (wanted.put(id, address) != null) {
+            String id = equals < 0 ? part : NodeId.parse(part.substring(0, equals));
+            if (wanted.containsKey(id)) {
                 throw Failure.usage(id + " is named twice").withNext("list each member once");
             }
+            Endpoint address =
+                    equals < 0 ? null : MemberArguments.address(part.substring(equals + 1));
+            if (address != null) {
+                checkUnused(address, wanted);
+            }
+            wanted.put(id, address);
         }
+    }
+
+    private static void checkUnused(Endpoint address, Map<String, ?> members) {
+        if (members.containsValue(address)) {
+            throw Failure.usage(address + " is named twice")
+                    .withNext("give each member its own address");
+        }
+    }
+
+    private Map<String, Endpoint> addresses(
+            Map<String, @Nullable Endpoint> wanted, ClusterView view) {
+        Map<String, Endpoint> addresses = new LinkedHashMap<>();
+        wanted.forEach((id, typed) -> {
+            Endpoint address = typed != null ? typed : knownAddress(id, view);
+            checkUnused(address, addresses);
+            addresses.put(id, address);
+        });
+        return addresses;
+    }
+
+    /** A waiting node with a member's id counts only if that member has stopped. */
+    private Endpoint knownAddress(String id, ClusterView view) {
+        NodeView member = view.allCalled(id).stream()
+                .filter(node -> node.isReachable() || node.witness() != null)
+                .findFirst()
+                .orElse(null);
+        if (member == null) {
+            Endpoint waiting = ProbedNode.waitingAddress(id, view, globals());
+            if (waiting != null) {
+                return waiting;
+            }
+            member = view.member(id);
+        }
+        if (member == null) {
+            throw Failure.usage(id + " is not a member, and is not waiting to join")
+                    .unchanged()
+                    .withNext("check the id, or give its address: " + id + "=HOST:PORT");
+        }
+        return MemberArguments.address(member.address());
     }
 
     private static String question(List<String> voters, List<MemberStep> steps) {

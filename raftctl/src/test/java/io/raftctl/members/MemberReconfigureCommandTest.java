@@ -191,11 +191,13 @@ class MemberReconfigureCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "n1|is not ID=HOST:PORT",
-                "n1=h:1,,n2=h:2|is not ID=HOST:PORT",
-                "n1=h:1;|is not ID=HOST:PORT",
+                "n1,n9|n9 is not a member, and is not waiting to join",
+                "n1,n1|n1 is named twice",
+                "h:1|is neither ID nor ID=HOST:PORT",
+                "n1=h:1,,n2=h:2|is neither ID nor ID=HOST:PORT",
+                "n1=h:1;|is neither ID nor ID=HOST:PORT",
                 "n1=h:1;n2=h:2 n1=h:3|n1 is named twice",
-                "n1=h:1,|is not ID=HOST:PORT",
+                "n1=h:1,|is neither ID nor ID=HOST:PORT",
                 "n1=h:1,n1=h:2|n1 is named twice",
                 "n1=h:1,n2=h:1|h:1 is named twice",
                 "-n=h:1|is not a valid node id",

@@ -155,4 +155,19 @@ class OperatorScenarioTest {
         JsonObject second = succeeds("undo", "--revision", "" + (revision + 2), "--dry-run");
         assertThat(first.get("from")).isEqualTo(second.get("from"));
     }
+
+    @Test
+    void reconfigureFindsTheAddressesOfMembersAndWaitingNodes() {
+        troubles.startEmpty(n4);
+        troubles.startEmpty(n3);
+        world.run(Troubles.GRACE);
+        assertThat(raftctl.run("member", "reconfigure", "n1,n2,n33").exit()).isEqualTo(2);
+        succeeds("member", "reconfigure", "n1,n2,n4", "--learners", "n3");
+        assertThat(truth.voters()).map(truth::machine).hasSize(3).contains(n4).doesNotContain(n3);
+        assertThat(truth.member(n3)).isNotNull();
+        assertThat(succeeds("member", "reconfigure", "n1,n2,n4", "--learners", "n3")
+                        .get("changed")
+                        .getAsBoolean())
+                .isFalse();
+    }
 }
