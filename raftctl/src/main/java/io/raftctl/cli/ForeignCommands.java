@@ -80,7 +80,7 @@ final class ForeignCommands {
         logs, messages, monitor ?> raftctl member messages \
         | for elections and changes: raftctl events | for the Raft log: raftctl log show
         watch                       ?> raftctl kv watch {PREFIX} | for the nodes: raftctl dashboard
-        top                         ?> raftctl dashboard
+        top, tui                    ?> raftctl dashboard
         check perf                  ?> raftctl bench put
         recovery                    ?> raftctl help recovery
         config use-context          => context use
@@ -121,6 +121,7 @@ final class ForeignCommands {
         member --follow, member --watch ?> raftctl status --follow
         -f, --watch                 => --follow
         status -w                   ?> raftctl status --follow
+        events -w                   ?> raftctl events --follow
         -n, --tail, --lines         => --last
         --refresh, --every          => --interval
         --data                      => --data-dir

@@ -55,6 +55,8 @@ class UsageTranscriptTest {
             recover survey
             status n1
             status -w
+            events -w
+            tui
             status --timout 2s
             status --timeout 5
             status --timeout
