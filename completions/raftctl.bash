@@ -841,11 +841,21 @@ _raftctl_place() {
     esac
 }
 
-# Saves option $1 and its value $2 if the __complete verb needs them.
-_raftctl_keep() {
-    case $1 in
-    -e | --endpoints | --dir) kept+=("$1" "${2/#'~/'/$HOME/}") ;;
-    esac
+# Prints the values of kind $1, for the cluster that the options anywhere on the line name. xargs
+# removes the quotes from the line, and runs nothing that is in it.
+_raftctl_live() {
+    local word option='' kept=()
+    while IFS= read -r -d '' word && [[ $word != -- ]]; do
+        case $word in
+        --*=*) option=${word%%=*} word=${word#*=} ;;
+        -e?*) option=-e word=${word#-e} word=${word#=} ;;
+        esac
+        case $option in
+        -e | --endpoints | --context | --cluster | --tls | --cacert | --cert | --key | --user | --password-file | --dir) kept+=("$option" "${word/#'~/'/$HOME/}") ;;
+        esac
+        option=$word
+    done < <(xargs printf '%s\0' <<<"${COMP_LINE:-${COMP_WORDS[*]}}")
+    "${words[0]/#'~/'/$HOME/}" __complete "$1" "${kept[@]}"
 }
 
 # Adds those of the values $1 that start with $2 to COMPREPLY, each prefixed with $3. Words are not
@@ -864,7 +874,7 @@ _raftctl_reply() {
     @*)
         while read -r word _; do
             [[ $word != "$2"* ]] || COMPREPLY+=("$3$word")
-        done < <("${words[0]/#'~/'/$HOME/}" __complete "${1#@}" "${kept[@]}" 2>/dev/null </dev/null)
+        done < <(_raftctl_live "${1#@}" 2>/dev/null </dev/null)
         ;;
     *)
         for word in $1; do
@@ -876,7 +886,7 @@ _raftctl_reply() {
 }
 
 _raftctl() {
-    local IFS=$' \t\n' words=() kept=() arguments=() verbs options rest values
+    local IFS=$' \t\n' words=() arguments=() verbs options rest values
     local place='' given=0 only='' option='' word current i last breaks
     COMPREPLY=()
     _raftctl_words
@@ -894,12 +904,9 @@ _raftctl() {
             fi
         elif [[ $word == -- ]]; then
             only=1
-        elif [[ $word == --*=* ]]; then
-            _raftctl_keep "${word%%=*}" "${word#*=}"
         elif _raftctl_takes "$place" "$word"; then
             option=$word
             i=$((i + 1))
-            ((i == last)) || _raftctl_keep "$option" "${words[i]}"
         fi
     done
     if ((i > last)); then

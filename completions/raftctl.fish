@@ -1063,7 +1063,7 @@ function __raftctl_options
             printf '%s\t%s\n' --dry-run 'show the plan and change nothing'
             printf '%s\t%s\n' --force 'act even if that loses the quorum, or a new voter weakens it'
         case 'member reconfigure'
-            printf '%s\t%s\n' --learners 'all learners with their addresses; by default, there are none'
+            printf '%s\t%s\n' --learners 'all learners, in the same form; by default, there are none'
             printf '%s\t%s\n' --stall-timeout 'give up if a new member makes no progress for this long'
             printf '%s\t%s\n' --if-config 'act only if the cluster\'s configuration was last changed at log index N'
             printf '%s\t%s\n' --dry-run 'show the plan and change nothing'
@@ -1683,16 +1683,30 @@ function __raftctl_argument
     end
 end
 
-# Prints option $argv[1] and its value $argv[2] if the __complete verb needs them.
-function __raftctl_keep
-    switch "$argv[1]"
-        case -e --endpoints --dir
-            printf '%s\n' $argv[1] (string replace -r '^~/' "$HOME/" -- "$argv[2]")
+# Prints the options before the cursor that the __complete verb needs, each with its value.
+function __raftctl_kept
+    set -l option ''
+    for word in (commandline -opc)
+        switch "$word"
+            case --
+                break
+            case '--*=*'
+                set option (string replace -r '=.*' '' -- "$word")
+                set word (string replace -r '^.*?=' '' -- "$word")
+            case -e
+            case '-e*'
+                set option -e
+                set word (string replace -r '^-e=?' '' -- "$word")
+        end
+        if contains -- "$option" -e --endpoints --context --cluster --tls --cacert --cert --key --user --password-file --dir
+            printf '%s\n' $option (string replace -r '^~/' "$HOME/" -- "$word")
+        end
+        set option "$word"
     end
 end
 
-# Prints the completions for the values $argv[1]. $argv[2] is the text typed so far. Any further
-# arguments are options for fetching values from a cluster.
+# Prints the completions for the values $argv[1]. $argv[2] is the text typed so far, and
+# $argv[3] is the program.
 function __raftctl_values
     switch "$argv[1]"
         case ''
@@ -1704,12 +1718,12 @@ function __raftctl_values
             switch "$argv[2]"
                 case 'voter=*' 'caught-up=*'
                     set -l name (string replace -r '=.*' '=' -- "$argv[2]")
-                    __raftctl_values @members '' $argv[3..-1] | string replace -r '^' -- "$name"
+                    __raftctl_values @members '' $argv[3] | string replace -r '^' -- "$name"
                 case '*'
                     printf '%s\n' leader healthy voter= member-count= applied= caught-up=
             end
         case '@*'
-            $argv[3] __complete (string sub -s 2 -- $argv[1]) $argv[4..-1] 2>/dev/null </dev/null
+            $argv[3] __complete (string sub -s 2 -- $argv[1]) (__raftctl_kept) 2>/dev/null </dev/null
         case '*'
             string split ' ' -- $argv[1]
     end
@@ -1738,14 +1752,11 @@ function __raftctl_complete
             end
         else if test "$word" = --
             set only 1
-        else if string match -qr '^--.*=' -- "$word"
-            set -a asked (__raftctl_keep (string split -m 1 = -- "$word"))
         else if set -l values (__raftctl_takes "$place" "$word")
             if not set -q words[1]
                 __raftctl_values "$values" "$current" $asked
                 return
             end
-            set -a asked (__raftctl_keep "$word" "$words[1]")
             set -e words[1]
         end
     end

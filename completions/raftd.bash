@@ -133,8 +133,6 @@ _raftd() {
             fi
         elif [[ $word == -- ]]; then
             only=1
-        elif [[ $word == --*=* ]]; then
-            continue
         elif _raftd_takes "$place" "$word"; then
             option=$word
             i=$((i + 1))

@@ -323,8 +323,8 @@ function __raftd_argument
     end
 end
 
-# Prints the completions for the values $argv[1]. $argv[2] is the text typed so far. Any further
-# arguments are options for fetching values from a cluster.
+# Prints the completions for the values $argv[1]. $argv[2] is the text typed so far, and
+# $argv[3] is the program.
 function __raftd_values
     switch "$argv[1]"
         case ''
@@ -360,8 +360,6 @@ function __raftd_complete
             end
         else if test "$word" = --
             set only 1
-        else if string match -qr '^--.*=' -- "$word"
-            continue
         else if set -l values (__raftd_takes "$place" "$word")
             if not set -q words[1]
                 __raftd_values "$values" "$current" $asked

@@ -14,6 +14,19 @@ import org.jspecify.annotations.Nullable;
 
 /** The global options that say which cluster a command line talks to, and how. */
 public final class ConnectionOptions {
+    /** The names of these options, all of which take a value. */
+    public static final List<String> NAMES = List.of(
+            "-e",
+            "--endpoints",
+            "--context",
+            "--cluster",
+            "--tls",
+            "--cacert",
+            "--cert",
+            "--key",
+            "--user",
+            "--password-file");
+
     private static final String DEFAULT_ENDPOINTS = "127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003";
 
     private final Console console;

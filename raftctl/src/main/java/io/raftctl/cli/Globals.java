@@ -6,7 +6,9 @@ import io.raftctl.cli.output.TextStyle;
 import io.raftd.text.Step;
 import io.raftd.text.TerminalText;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ScopeType;
@@ -111,6 +113,20 @@ public final class Globals {
         Globals other = nested(console, "", null, "--context", name);
         other.connection.contexts().choose(name);
         return other;
+    }
+
+    /** Returns the options of a nested line that has these global options and no others. */
+    public Globals withOptions(List<String> options) {
+        String[] words = options.toArray(String[]::new);
+        Globals line = nested(console, "", null, words);
+        CommandSpec spec = CommandSpec.create();
+        line.addOptionsTo(spec);
+        try {
+            new CommandLine(spec).setExpandAtFiles(false).parseArgs(words);
+        } catch (CommandLine.ParameterException e) {
+            throw Failure.usage(String.valueOf(e.getMessage()));
+        }
+        return line;
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.raftctl.shell;
 
+import io.raftctl.cli.ConnectionOptions;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.output.Text;
 import java.util.ArrayList;
@@ -23,12 +24,12 @@ final class CommandCompleter {
             new Suggestion("recovery", "Which command repairs which problem", true));
 
     private final Globals globals;
-    private final ValueSuggestions values;
+    private final LiveSuggestions live;
     private @Nullable CommandSpec root;
 
     CommandCompleter(Globals globals, LiveSuggestions live) {
         this.globals = globals;
-        values = new ValueSuggestions(live);
+        this.live = live;
     }
 
     /** The parser's state after the words that precede the cursor. */
@@ -42,6 +43,8 @@ final class CommandCompleter {
 
         boolean optionsEnded;
         final Set<OptionSpec> given = new HashSet<>();
+        /** The connection options so far, each followed by its value. */
+        final List<String> connection = new ArrayList<>();
 
         ParseState(CommandSpec spec) {
             this.spec = spec;
@@ -50,6 +53,7 @@ final class CommandCompleter {
         void consume(String word) {
             CommandLine verb = spec.subcommands().get(word);
             if (option != null) {
+                keep(option, word);
                 option = null;
             } else if (!optionsEnded && word.equals("--")) {
                 optionsEnded = true;
@@ -63,11 +67,22 @@ final class CommandCompleter {
         }
 
         private void consumeOption(String word) {
-            int equals = word.indexOf('=');
-            OptionSpec found = spec.findOption(equals < 0 ? word : word.substring(0, equals));
-            if (found != null) {
-                given.add(found);
-                option = found.arity().max() > 0 && equals < 0 ? found : null;
+            int end = word.startsWith("--") ? (word + "=").indexOf('=') : 2;
+            OptionSpec found = spec.findOption(word.substring(0, end));
+            if (found == null) {
+                return;
+            }
+            given.add(found);
+            if (end < word.length()) {
+                keep(found, word.substring(end).replaceFirst("^=", ""));
+            } else if (found.arity().max() > 0) {
+                option = found;
+            }
+        }
+
+        private void keep(OptionSpec found, String value) {
+            if (ConnectionOptions.NAMES.contains(found.longestName())) {
+                connection.addAll(List.of(found.longestName(), value));
             }
         }
     }
@@ -75,11 +90,12 @@ final class CommandCompleter {
     List<Suggestion> complete(List<String> before, String word) {
         ParseState state = new ParseState(root());
         before.forEach(state::consume);
+        ValueSuggestions values = new ValueSuggestions(live, state.connection);
         if (state.option != null) {
             return values.of(state.option, state.spec, word);
         }
         if (!state.optionsEnded && word.startsWith("-")) {
-            return options(state, word);
+            return options(state, values, word);
         }
         List<Suggestion> suggestions = new ArrayList<>();
         if (state.position == 0) {
@@ -105,7 +121,8 @@ final class CommandCompleter {
         return root;
     }
 
-    private List<Suggestion> options(ParseState state, String word) {
+    private static List<Suggestion> options(
+            ParseState state, ValueSuggestions values, String word) {
         int equals = word.indexOf('=');
         if (equals > 0) {
             OptionSpec option = state.spec.findOption(word.substring(0, equals));

@@ -4,17 +4,18 @@ import io.raftctl.cli.Effect;
 import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
-import io.raftctl.cluster.Inquiry;
+import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.cluster.view.NodeView;
+import io.raftctl.cluster.view.ProbeResult;
 import io.raftctl.lab.playground.DirectoryOption;
 import io.raftctl.lab.playground.LocalNode;
 import io.raftd.protocol.NodeId;
+import io.raftd.protocol.wire.Status;
 import io.raftd.units.Quantities;
-
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
@@ -25,8 +26,8 @@ import java.util.regex.Pattern;
  * completion scripts. Each output line holds an id, a tab and a description. After an error or
  * timeout, the command prints nothing and still succeeds.
  *
- * <p>A user should wait at most 300 ms for a completion, and the JVM needs about 100 ms to start.
- * The default time limit is therefore 200 ms.
+ * <p>The first TLS handshake of a JVM can take a second. The time limit allows for that, and the
+ * command answers as soon as it can.
  */
 public final class CompleteCommand extends Verb {
     /** Matches text that is safe to print on a terminal. */
@@ -37,9 +38,10 @@ public final class CompleteCommand extends Verb {
             the playground's nodes, and 'contexts' the contexts
             """).orElse("");
     private final Value<Duration> budget = syntax.duration(
-                    "--within DURATION", "time limit (default 200ms); --timeout has no effect")
-            .orElse(Duration.ofMillis(200));
+                    "--within DURATION", "time limit (default 3s); --timeout has no effect")
+            .orElse(Duration.ofSeconds(3));
     private final DirectoryOption directory = new DirectoryOption(syntax, this::globals);
+    private final CompletableFuture<List<String>> answer = new CompletableFuture<>();
 
     public CompleteCommand() {
         super(Effect.READS_CLUSTER, """
@@ -56,12 +58,9 @@ public final class CompleteCommand extends Verb {
     @Override
     protected void run() {
         globals().connection().login().neverPrompt();
-        FutureTask<List<String>> lines = new FutureTask<>(this::lines);
-        Thread thread = new Thread(lines, "complete");
-        thread.setDaemon(true);
-        thread.start();
+        answer.completeAsync(this::lines, Thread.ofPlatform().daemon().name("complete")::start);
         try {
-            for (String line : lines.get(budget.get().toMillis(), TimeUnit.MILLISECONDS)) {
+            for (String line : answer.get(budget.get().toMillis(), TimeUnit.MILLISECONDS)) {
                 globals().output().write(line + "\n");
             }
             globals().output().flush();
@@ -93,20 +92,33 @@ public final class CompleteCommand extends Verb {
     }
 
     /**
-     * Returns a line for each matching cluster member. The query gets only 80% of the time limit.
-     * This leaves time to print the result even if a node does not answer. Invalid ids are dropped,
-     * because a hostile node could put shell code in an id.
+     * Returns a line for each matching cluster member. The first node that knows a leader settles
+     * the answer, so that a silent member does not delay it. The query gets only 80% of the time
+     * limit, which leaves time to print the members of a cluster without a leader.
      */
     private List<String> members(Predicate<NodeView> wanted) {
         Duration timeout = Quantities.fraction(budget.get(), 4, 5);
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
-            return probe.view(Inquiry.STATUS.quick()).members().stream()
-                    .filter(wanted)
-                    .filter(node -> NodeId.isValid(node.name()))
-                    .map(CompleteCommand::line)
-                    .distinct()
-                    .toList();
+            List<ProbeResult> all = probe.statuses(timeout, early -> {
+                Status status = early.status();
+                if (status != null
+                        && !status.getLeader().isEmpty()
+                        && status.getVotersCount() > 0) {
+                    answer.complete(lines(probe.answered(List.of(early)), wanted));
+                }
+            });
+            return lines(probe.answered(all), wanted);
         }
+    }
+
+    /** Invalid ids are dropped, because a hostile node could put shell code in an id. */
+    private static List<String> lines(ClusterView view, Predicate<NodeView> wanted) {
+        return view.members().stream()
+                .filter(wanted)
+                .filter(node -> NodeId.isValid(node.name()))
+                .map(CompleteCommand::line)
+                .distinct()
+                .toList();
     }
 
     private static String line(NodeView node) {

@@ -17,7 +17,8 @@ interface LiveSuggestions {
     List<String> locks();
 
     /** Returns the names of the user's contexts (saved connection settings for clusters). */
-    default List<String> contexts() {
-        return List.of();
-    }
+    List<String> contexts();
+
+    /** Returns the source for a line with these connection options. Fails if they are invalid. */
+    LiveSuggestions at(List<String> options);
 }

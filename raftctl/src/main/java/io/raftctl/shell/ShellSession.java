@@ -20,7 +20,9 @@ import io.raftd.text.TerminalText;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -34,7 +36,11 @@ final class ShellSession implements Closeable, LiveSuggestions {
     /** How long tab completion may reuse the cached list of cluster members. */
     private static final Duration MAX_VIEW_AGE = Duration.ofSeconds(5);
 
+    /** The first query also has to connect, perhaps with TLS. */
+    private static final Duration FIRST_COMPLETION_TIMEOUT = Duration.ofSeconds(2);
+
     private static final Duration COMPLETION_TIMEOUT = Duration.ofMillis(300);
+
     private static final int MAX_KEYS = 100;
 
     private final Globals globals;
@@ -43,6 +49,9 @@ final class ShellSession implements Closeable, LiveSuggestions {
     private volatile Runnable changed = () -> {};
     private @Nullable ClusterViewCache viewCache;
     private @Nullable ClusterClient client;
+
+    /** Completes the lines that have connection options of their own. Holds at most one entry. */
+    private final Map<List<String>, ShellSession> elsewhere = new HashMap<>();
 
     ShellSession(Globals globals) {
         this.globals = globals;
@@ -139,7 +148,7 @@ final class ShellSession implements Closeable, LiveSuggestions {
 
     @Override
     public List<String> members() {
-        ClusterView view = viewCache().view(MAX_VIEW_AGE, COMPLETION_TIMEOUT);
+        ClusterView view = viewCache().view(MAX_VIEW_AGE, timeout(viewCache().view() == null));
         return view == null
                 ? List.of()
                 : view.members().stream()
@@ -157,10 +166,9 @@ final class ShellSession implements Closeable, LiveSuggestions {
                 .setLimit(MAX_KEYS)
                 .setStale(true)
                 .build();
+        Duration timeout = timeout(client == null);
         Outcome outcome = client().call(
-                        Request.newBuilder().setScan(scan).build(),
-                        ByteString.EMPTY,
-                        COMPLETION_TIMEOUT);
+                        Request.newBuilder().setScan(scan).build(), ByteString.EMPTY, timeout);
         List<String> keys = new ArrayList<>();
         for (Item item : outcome.response().getPage().getItemsList()) {
             byte[] key = item.getKey().toByteArray();
@@ -179,10 +187,32 @@ final class ShellSession implements Closeable, LiveSuggestions {
 
     @Override
     public List<String> locks() {
-        return LockSurvey.take(client(), COMPLETION_TIMEOUT).locks().stream()
+        Duration timeout = timeout(client == null);
+        return LockSurvey.take(client(), timeout).locks().stream()
                 .map(LockQueue::name)
                 .filter(name -> name.equals(TerminalText.escape(name)))
                 .toList();
+    }
+
+    @Override
+    public synchronized LiveSuggestions at(List<String> options) {
+        if (options.isEmpty()) {
+            return this;
+        }
+        ShellSession session = elsewhere.get(options);
+        if (session == null) {
+            elsewhere.values().forEach(ShellSession::close);
+            elsewhere.clear();
+            Globals line = globals.withOptions(options);
+            line.connection().login().neverPrompt();
+            session = new ShellSession(line);
+            elsewhere.put(List.copyOf(options), session);
+        }
+        return session;
+    }
+
+    private static Duration timeout(boolean first) {
+        return first ? FIRST_COMPLETION_TIMEOUT : COMPLETION_TIMEOUT;
     }
 
     private synchronized ClusterClient client() {
@@ -194,6 +224,7 @@ final class ShellSession implements Closeable, LiveSuggestions {
 
     @Override
     public synchronized void close() {
+        elsewhere.values().forEach(ShellSession::close);
         if (viewCache != null) {
             viewCache.close();
         }

@@ -1,5 +1,7 @@
 package io.raftctl.shell;
 
+import io.raftctl.cli.Failure;
+import io.raftd.text.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -9,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -30,9 +33,21 @@ final class ValueSuggestions {
     private static final int MAX_FILES = 500;
 
     private final LiveSuggestions live;
+    private final List<String> connection;
 
-    ValueSuggestions(LiveSuggestions live) {
+    /** {@code connection} has the words of the line's own connection options. */
+    ValueSuggestions(LiveSuggestions live, List<String> connection) {
         this.live = live;
+        this.connection = connection;
+    }
+
+    /** Asks the cluster that the line names. Its errors are reported when the line is run. */
+    private Stream<String> ask(Function<LiveSuggestions, List<String>> question) {
+        try {
+            return question.apply(live.at(connection)).stream();
+        } catch (Failure | InvalidInputException unusableOptions) {
+            return Stream.empty();
+        }
     }
 
     /** Returns the values of {@code arg} that start with {@code word}. */
@@ -51,7 +66,7 @@ final class ValueSuggestions {
         return switch (arg.paramLabel()) {
             case "ID", "OLD", "NEW" -> isKvVerb(verb) ? List.of() : members("", word);
             case "KEY", "KEY VALUE", "PREFIX" ->
-                live.keys(word).stream()
+                ask(cluster -> cluster.keys(word))
                         .map(key -> new Suggestion(key, "", true))
                         .toList();
             case "CONTEXT" ->
@@ -60,7 +75,7 @@ final class ValueSuggestions {
                         .map(name -> new Suggestion(name, "", true))
                         .toList();
             case "LOCK" ->
-                live.locks().stream()
+                ask(LiveSuggestions::locks)
                         .filter(name -> name.startsWith(word))
                         .map(name -> new Suggestion(name, "", true))
                         .toList();
@@ -76,7 +91,7 @@ final class ValueSuggestions {
     }
 
     private List<Suggestion> members(String before, String word) {
-        return live.members().stream()
+        return ask(LiveSuggestions::members)
                 .map(id -> before + id)
                 .filter(text -> text.startsWith(word))
                 .map(text -> new Suggestion(text, "", true))

@@ -23,7 +23,7 @@ final class BashScript {
                         "PLACES",
                         program.verbs().flatMap(v -> verbCase(program, v)).toList())
                 .word("GLOBALS", names(program.globals()))
-                .word("KEPT", program.isLive() ? "kept=() " : "")
+                .word("CONNECTION", String.join(" | ", ValueCompletion.OPTIONS))
                 .word(
                         "MEMBERED",
                         "        "

@@ -28,6 +28,7 @@ final class FishScript {
         program.globals().forEach(flag -> option(globals, "    ", flag));
         return new ScriptTemplate("fish", program)
                 .block("TAKES", valueCases(program))
+                .word("CONNECTION", String.join(" ", ValueCompletion.OPTIONS))
                 .block("VERBS", verbs)
                 .block("OPTIONS", options)
                 .block("GLOBALS", globals)

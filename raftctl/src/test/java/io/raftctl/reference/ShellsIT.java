@@ -34,7 +34,10 @@ class ShellsIT {
         #!/bin/sh
         if [ "$1" = __complete ]; then
             echo noise >&2
-            case "$*" in *h:1*) at=there ;; *) at=here ;; esac
+            case $(printf '<%s>' "$@") in
+            *'<h:1>'* | *'<--context><b>'* | *"<--tls><$HOME/a b>"*) at=there ;;
+            *) at=here ;;
+            esac
             printf '%s\\tvoter at h:2\\n' "$2-$at"
             exit
         fi
@@ -50,6 +53,15 @@ class ShellsIT {
             Map.entry("mem\tli\t", "<member><list>"),
             Map.entry("member can\t\t", "<member><can-stop><members-here>"),
             Map.entry("-e h:1 member prom\t\t", "<-e><h:1><member><promote><learners-there>"),
+            Map.entry(
+                    "--context b member demote \t", "<--context><b><member><demote><voters-there>"),
+            Map.entry(
+                    "member demote --context='b' \t",
+                    "<member><demote><--context=b><voters-there>"),
+            Map.entry("member demote -eh:1 \t", "<member><demote><-eh:1><voters-there>"),
+            Map.entry(
+                    "member demote --tls \"~/a b\" \t",
+                    "<member><demote><--tls><~/a b><voters-there>"),
             Map.entry("status -o wi\t", "<status><-o><wide>"),
             Map.entry("status --output=wi\t", "<status><--output=wide>"),
             Map.entry("wait leader vo\t\t", "<wait><leader><voter=members-here>"),
@@ -100,6 +112,12 @@ class ShellsIT {
                 assertThat(called(keys, "raftctl " + typed.getKey(), ++count))
                         .as("%s: %s", shell, typed.getKey().replace("\t", "[Tab]"))
                         .isEqualTo(typed.getValue());
+            }
+            // fish shows a completion only the words up to the cursor.
+            if (!shell.startsWith("fish")) {
+                String backwards = "raftctl member demote v -e h:1" + "\002".repeat(7) + "\t";
+                assertThat(called(keys, backwards, ++count))
+                        .isEqualTo("<member><demote><voters-there><-e><h:1>");
             }
             type(keys, "exit");
             assertThat(Subprocess.exits(terminal, Duration.ofMinutes(1))).isTrue();

@@ -1,5 +1,6 @@
 package io.raftctl.reference;
 
+import io.raftctl.cli.ConnectionOptions;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -20,6 +21,10 @@ record ValueCompletion(String text) {
     static final ValueCompletion LEARNERS = new ValueCompletion("@learners");
     static final ValueCompletion CONTEXTS = new ValueCompletion("@contexts");
     static final ValueCompletion NODES = new ValueCompletion("@nodes");
+
+    /** The options of the typed line that a script passes on when it asks for values. */
+    static final List<String> OPTIONS =
+            Stream.concat(ConnectionOptions.NAMES.stream(), Stream.of("--dir")).toList();
 
     static ValueCompletion words(List<String> words) {
         return new ValueCompletion(String.join(" ", words));

@@ -33,6 +33,7 @@ final class ZshScript {
         return new ScriptTemplate("zsh", program)
                 .block("FUNCTIONS", functions)
                 .block("GLOBALS", globals)
+                .word("CONNECTION", String.join("|", ValueCompletion.OPTIONS))
                 .word("MEMBERED", String.join("|", program.conditions(true)))
                 .word(
                         "ALONE",
@@ -66,7 +67,7 @@ final class ZshScript {
         } else {
             lines.add("  local curcontext=$curcontext state line ret=1");
             lines.add("  local -A opt_args");
-            arguments(lines, verb, List.of("    '1: :->verb'", "    '*:: :->rest'"));
+            arguments(lines, verb, List.of("    '(-)1: :->verb'", "    '(-)*:: :->rest'"));
             lines.set(lines.size() - 1, lines.getLast() + " && ret=0");
             choice(lines, verb);
             lines.add("  return ret");

@@ -136,6 +136,25 @@ class CompletionCommandTest {
     }
 
     @Test
+    @Timeout(60)
+    void doesNotWaitForASilentNodeOnceAnotherHasAnswered() throws IOException {
+        try (FakeCluster cluster = new FakeCluster();
+                ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String both =
+                    "127.0.0.1:" + silent.getLocalPort() + "," + cluster.node(2).address();
+            assertThat(complete(
+                                    new Cli(),
+                                    "members",
+                                    "--within=1h",
+                                    "--dial-timeout=1h",
+                                    "-e",
+                                    both)
+                            .lines())
+                    .hasSize(3);
+        }
+    }
+
+    @Test
     void helpOmitsHiddenVerb() {
         assertThat(new Cli().run("--help").out()).doesNotContain("__complete");
     }

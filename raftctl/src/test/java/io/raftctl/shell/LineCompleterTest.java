@@ -164,4 +164,29 @@ class LineCompleterTest {
         assertThat(all.get("kv put a --file " + dir + "/.h")).containsExactly(dir + "/.hidden");
         assertThat(all.get("kv put a --file /no/such/")).isEmpty();
     }
+
+    @Test
+    void asksTheClusterThatTheLineNames() {
+        Cli cli = new Cli()
+                .with("RAFTCTL_ENDPOINTS", "127.0.0.1:1")
+                .with("RAFTCTL_CONFIG", dir.resolve("contexts.toml").toString());
+        String address = cluster.node(1).address();
+        assertThat(cli.run("context", "add", "other", "-e", address).exit()).isZero();
+        assertThat(offered(
+                                cli,
+                                "--context other member remove ",
+                                "member remove --context='other' ",
+                                "member remove -e" + address + " ",
+                                "member remove --endpoints " + address + " ")
+                        .values())
+                .allSatisfy(each -> assertThat(each).containsExactly("n1", "n2", "n3"));
+        assertThat(offered(
+                                cluster.cli(),
+                                "-e 127.0.0.1:1 member remove ",
+                                "--context unknown member remove ",
+                                "--cluster nonsense kv get ",
+                                "--tls " + dir + " kv get ")
+                        .values())
+                .allSatisfy(each -> assertThat(each).isEmpty());
+    }
 }

@@ -34,11 +34,21 @@ PLACES
 }
 
 #if live
-# Saves option $1 and its value $2 if the __complete verb needs them.
-_PROGRAM_keep() {
-    case $1 in
-    -e | --endpoints | --dir) kept+=("$1" "${2/#'~/'/$HOME/}") ;;
-    esac
+# Prints the values of kind $1, for the cluster that the options anywhere on the line name. xargs
+# removes the quotes from the line, and runs nothing that is in it.
+_PROGRAM_live() {
+    local word option='' kept=()
+    while IFS= read -r -d '' word && [[ $word != -- ]]; do
+        case $word in
+        --*=*) option=${word%%=*} word=${word#*=} ;;
+        -e?*) option=-e word=${word#-e} word=${word#=} ;;
+        esac
+        case $option in
+        CONNECTION) kept+=("$option" "${word/#'~/'/$HOME/}") ;;
+        esac
+        option=$word
+    done < <(xargs printf '%s\0' <<<"${COMP_LINE:-${COMP_WORDS[*]}}")
+    "${words[0]/#'~/'/$HOME/}" __complete "$1" "${kept[@]}"
 }
 
 #end
@@ -59,7 +69,7 @@ MEMBERED) _PROGRAM_reply @members "${2#*=}" "$3${2%%=*}=" ;;
     @*)
         while read -r word _; do
             [[ $word != "$2"* ]] || COMPREPLY+=("$3$word")
-        done < <("${words[0]/#'~/'/$HOME/}" __complete "${1#@}" "${kept[@]}" 2>/dev/null </dev/null)
+        done < <(_PROGRAM_live "${1#@}" 2>/dev/null </dev/null)
         ;;
 #end
     *)
@@ -72,7 +82,7 @@ MEMBERED) _PROGRAM_reply @members "${2#*=}" "$3${2%%=*}=" ;;
 }
 
 _PROGRAM() {
-    local IFS=$' \t\n' words=() KEPTarguments=() verbs options rest values
+    local IFS=$' \t\n' words=() arguments=() verbs options rest values
     local place='' given=0 only='' option='' word current i last breaks
     COMPREPLY=()
     _PROGRAM_words
@@ -90,18 +100,9 @@ _PROGRAM() {
             fi
         elif [[ $word == -- ]]; then
             only=1
-        elif [[ $word == --*=* ]]; then
-#if live
-            _PROGRAM_keep "${word%%=*}" "${word#*=}"
-#else
-            continue
-#end
         elif _PROGRAM_takes "$place" "$word"; then
             option=$word
             i=$((i + 1))
-#if live
-            ((i == last)) || _PROGRAM_keep "$option" "${words[i]}"
-#end
         fi
     done
     if ((i > last)); then

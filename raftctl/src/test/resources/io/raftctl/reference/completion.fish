@@ -32,17 +32,31 @@ ARGUMENTS
 end
 
 #if live
-# Prints option $argv[1] and its value $argv[2] if the __complete verb needs them.
-function __PROGRAM_keep
-    switch "$argv[1]"
-        case -e --endpoints --dir
-            printf '%s\n' $argv[1] (string replace -r '^~/' "$HOME/" -- "$argv[2]")
+# Prints the options before the cursor that the __complete verb needs, each with its value.
+function __PROGRAM_kept
+    set -l option ''
+    for word in (commandline -opc)
+        switch "$word"
+            case --
+                break
+            case '--*=*'
+                set option (string replace -r '=.*' '' -- "$word")
+                set word (string replace -r '^.*?=' '' -- "$word")
+            case -e
+            case '-e*'
+                set option -e
+                set word (string replace -r '^-e=?' '' -- "$word")
+        end
+        if contains -- "$option" CONNECTION
+            printf '%s\n' $option (string replace -r '^~/' "$HOME/" -- "$word")
+        end
+        set option "$word"
     end
 end
 
 #end
-# Prints the completions for the values $argv[1]. $argv[2] is the text typed so far. Any further
-# arguments are options for fetching values from a cluster.
+# Prints the completions for the values $argv[1]. $argv[2] is the text typed so far, and
+# $argv[3] is the program.
 function __PROGRAM_values
     switch "$argv[1]"
         case ''
@@ -55,12 +69,12 @@ function __PROGRAM_values
             switch "$argv[2]"
 MEMBERED
                     set -l name (string replace -r '=.*' '=' -- "$argv[2]")
-                    __PROGRAM_values @members '' $argv[3..-1] | string replace -r '^' -- "$name"
+                    __PROGRAM_values @members '' $argv[3] | string replace -r '^' -- "$name"
                 case '*'
                     printf '%s\n' CONDITIONS
             end
         case '@*'
-            $argv[3] __complete (string sub -s 2 -- $argv[1]) $argv[4..-1] 2>/dev/null </dev/null
+            $argv[3] __complete (string sub -s 2 -- $argv[1]) (__PROGRAM_kept) 2>/dev/null </dev/null
 #end
         case '*'
             string split ' ' -- $argv[1]
@@ -90,20 +104,11 @@ function __PROGRAM_complete
             end
         else if test "$word" = --
             set only 1
-        else if string match -qr '^--.*=' -- "$word"
-#if live
-            set -a asked (__PROGRAM_keep (string split -m 1 = -- "$word"))
-#else
-            continue
-#end
         else if set -l values (__PROGRAM_takes "$place" "$word")
             if not set -q words[1]
                 __PROGRAM_values "$values" "$current" $asked
                 return
             end
-#if live
-            set -a asked (__PROGRAM_keep "$word" "$words[1]")
-#end
             set -e words[1]
         end
     end

@@ -4,7 +4,7 @@
 #if live
 # Completes values of kind $1, which PROGRAM looks up while the user types.
 _PROGRAM_live() {
-  local -a found=(${(f)"$($asked[1] __complete $1 $asked[2,-1] 2>/dev/null </dev/null)"})
+  local -a found=(${(f)"$($asked[1] __complete $1 "${(@)asked[2,-1]}" 2>/dev/null </dev/null)"})
   found=(${${found//:/\\:}/$'\t'/:})
   _describe -t values "$1" found
 }
@@ -29,12 +29,17 @@ FUNCTIONS
 _PROGRAM() {
 #if live
   local -a asked=(${${(Q)words[1]}/#\~\//$HOME/})
-  local i
-  for ((i = 2; i < CURRENT; i++)); do
-    case $words[i] in
-    (-e|--endpoints|--dir) ((i + 1 == CURRENT)) || asked+=($words[i] ${words[i + 1]/#\~\//$HOME/}) ;;
-    (--endpoints=*|--dir=*) asked+=($words[i]) ;;
+  local word option=
+  for word in "${(@Q)words[2,-1]}"; do
+    case $word in
+    (--) break ;;
+    (--*=*) option=${word%%=*} word=${word#*=} ;;
+    (-e?*) option=-e word=${${word#-e}#=} ;;
     esac
+    case $option in
+    (CONNECTION) asked+=($option "${word/#\~\//$HOME/}") ;;
+    esac
+    option=$word
   done
 #end
   local -a globals=(
