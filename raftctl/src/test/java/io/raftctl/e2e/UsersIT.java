@@ -38,6 +38,11 @@ class UsersIT {
         user add app:one --dry-run                       | 0 | Would add the user app
         user get app                                     | 7 | no user 'app'
         user add app:one                                 | 0 | Added the user app
+        user add app:one                                 | 0 | unchanged
+        user add app:one --dry-run                       | 0 | unchanged
+        user add root --new-password-file DIR/root       | 0 | unchanged
+        user add app                                     | 7 | exists already
+        user add app --no-password                       | 7 | exists already
         user add app:two                                 | 7 | exists already
         role add app                                     | 0 | Added
         role add app                                     | 0 | unchanged
@@ -61,6 +66,8 @@ class UsersIT {
     private static final String AS_ROOT = """
         auth status                    | 0 | on, with 2 users
         user list -o jsonl             | 0 | "name":"root","hasPassword":true,"roles":["root"]
+        user add app:one               | 0 | unchanged
+        user add app:two               | 7 | exists already
         role list                      | 0 | built-in
         role get app                   | 0 | readwrite  the prefix 'app/'
         user delete root -y            | 6 | auth disable
@@ -122,6 +129,7 @@ class UsersIT {
         expect(user("nobody: x"), "status | 8 | the password starts with a space");
         expect(root, AS_ROOT);
         expect(daemons, "--user app:one snapshot take | 8 | run: raftctl user grant-role app");
+        expect(user("app:one"), "user add root:r00t | 8 |");
         aLockPassesOnItsPasswordFile();
 
         try (RaftdClient app = RaftdClient.connect(daemons.endpoints(), new Login("app", "one"));

@@ -116,7 +116,19 @@ public final class Passwords {
                 () -> then.accept(Verdict.BUSY));
     }
 
-    private static String hashOf(String name, Accounts accounts) {
+    /** Checks a password for an admin. That is no login, so a failure locks nobody out. */
+    public void compare(String host, String password, String hash, Consumer<Verdict> then) {
+        byte[] bytes = password.getBytes(UTF_8);
+        queue.add(
+                new LoginQueue.Lane(host, ""),
+                () -> () -> {
+                    boolean right = bytes.length <= MAX_BYTES && matches(bytes, hash);
+                    return () -> then.accept(right ? Verdict.RIGHT : Verdict.WRONG);
+                },
+                () -> then.accept(Verdict.BUSY));
+    }
+
+    public static String hashOf(String name, Accounts accounts) {
         return accounts.users().containsKey(name)
                 ? requireNonNull(accounts.users().get(name)).hash()
                 : "";

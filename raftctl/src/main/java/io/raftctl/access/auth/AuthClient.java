@@ -35,6 +35,20 @@ final class AuthClient implements AutoCloseable {
         return new ListedAccounts(outcome.response().getAccounts());
     }
 
+    /** Returns whether the cluster confirms that an existing user has this password. */
+    static boolean hasPassword(Globals globals, String user, String password) {
+        AuthChange.Builder question = ChangeVerb.change(AuthChange.Action.ADD_USER)
+                .setUser(user)
+                .setPassword(password)
+                .setOnlyCompare(true);
+        try (AuthClient auth = new AuthClient(globals)) {
+            Outcome outcome =
+                    Store.of(auth.client).attempt(Request.newBuilder().setAuthChange(question));
+            return outcome.code() != ErrorCode.COMPARE_FAILED
+                    && Failure.check(outcome).response().getWritten().getExisted();
+        }
+    }
+
     /** Returns whether there was anything to change. */
     boolean change(AuthChange change) {
         return !Store.of(client)

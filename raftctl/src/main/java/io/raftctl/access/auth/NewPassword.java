@@ -6,7 +6,6 @@ import io.raftctl.cli.Flag;
 import io.raftctl.cli.Option;
 import io.raftctl.cli.PasswordInput;
 import io.raftctl.cli.Syntax;
-
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
@@ -32,6 +31,11 @@ final class NewPassword {
     /** Returns whether an option says where the password comes from. */
     boolean isChosen() {
         return none.isSet() || file.get() != null;
+    }
+
+    /** Returns whether {@link #read} would ask the user to type the password. */
+    boolean needsPrompt(Console console) {
+        return !isChosen() && console.environment().getOrDefault(VARIABLE, "").isEmpty();
     }
 
     boolean isNone() {

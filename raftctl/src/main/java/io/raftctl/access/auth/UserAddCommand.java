@@ -20,6 +20,7 @@ final class UserAddCommand extends ChangeVerb {
                 Add a user
                 It has no right to any key until you grant it a role. As in etcdctl, USER may be
                 NAME:PASSWORD, which others can see in the list of processes.
+                Prints 'unchanged' if the user exists with this password.
                 $ raftctl user add app
                 $ raftctl user add app --new-password-file app.txt
                 $ raftctl user add web --no-password
@@ -40,7 +41,7 @@ final class UserAddCommand extends ChangeVerb {
                     "Added the user " + user,
                     change(Action.ADD_USER).setUser(user));
         }
-        if (password.isNone() && !existing.getHasPassword()) {
+        if (hasWantedPassword(existing)) {
             return Plan.NOTHING;
         }
         throw new Failure(ErrorCode.COMPARE_FAILED, "the user '" + user + "' exists already")
@@ -50,12 +51,24 @@ final class UserAddCommand extends ChangeVerb {
 
     @Override
     AuthChange complete(AuthChange planned) {
+        return planned.toBuilder().setPassword(readPassword(planned.getUser())).build();
+    }
+
+    private boolean hasWantedPassword(AccountList.User user) {
+        if (password.isNone()) {
+            return !user.getHasPassword();
+        }
+        boolean given = TypedPasswords.password(word.get()) != null
+                || !password.needsPrompt(globals().console());
+        return given
+                && user.getHasPassword()
+                && AuthClient.hasPassword(globals(), user.getName(), readPassword(user.getName()));
+    }
+
+    private String readPassword(String user) {
         String inline = TypedPasswords.password(word.get());
-        return planned.toBuilder()
-                .setPassword(
-                        inline == null
-                                ? password.read(globals().console(), planned.getUser())
-                                : NewPassword.checked(inline))
-                .build();
+        return inline == null
+                ? password.read(globals().console(), user)
+                : NewPassword.checked(inline);
     }
 }

@@ -30,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -38,6 +39,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -73,35 +77,150 @@ public record CaDirectory(Path path, int days) {
     private static final String NEXT_KEY = "next-ca.key";
     private static final String NODES = "nodes.txt";
     private static final List<String> LOCAL_HOSTS = List.of("localhost", "127.0.0.1");
-    private static final FileAttribute<?> OWNER_ONLY =
+    private static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
     /**
-     * Creates the directory and a new CA. Also issues certificates for the nodes and for the first
-     * admin client. Each node's certificate also lists {@code extraHosts}.
+     * Creates what is missing of the directory, its CA, and the certificates of the nodes and of
+     * the first admin client. Each node's certificate also lists {@code extraHosts}. Returns the
+     * names of the new certificates, sorted. Writes nothing if an existing one does not fit.
      */
-    public void create(Map<String, Endpoint> nodes, List<String> extraHosts) throws IOException {
+    public List<String> create(Map<String, Endpoint> nodes, List<String> extraHosts)
+            throws IOException {
         nodes.keySet().forEach(this::holder);
         if (nodes.containsKey(ADMIN)) {
             throw Failure.usage("'admin' is the name of the first client")
                     .withNext("give the node another id");
         }
-        if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-            throw new Failure(ErrorCode.REFUSED, path + " exists")
+        createCaIfAbsent();
+        Map<String, Endpoint> all = nodesSoFar();
+        Map<String, CertificateClaims> missing = new TreeMap<>();
+        for (String id : nodes.keySet()) {
+            Endpoint address = requireNonNull(nodes.get(id));
+            Endpoint before = all.put(id, address);
+            CertificateClaims claims = nodeClaims(id, address, extraHosts);
+            if (has(id) && (before != null && !before.equals(address) || !covers(id, claims))) {
+                throw different(id)
+                        .withNext(Step.of("to replace it:")
+                                .command(
+                                        "tls",
+                                        "node",
+                                        path,
+                                        id + "=" + address,
+                                        extraHosts.isEmpty()
+                                                ? List.of()
+                                                : List.of("--san", String.join(",", extraHosts)),
+                                        "--overwrite"));
+            }
+            if (!isComplete(id)) {
+                missing.put(
+                        id,
+                        extraHosts.isEmpty()
+                                ? nodeClaims(id, address, inheritedHosts(id))
+                                : claims);
+            }
+        }
+        CertificateClaims admin = CertificateClaims.ofClient(AccessRole.ADMIN, "");
+        if (has(ADMIN) && !covers(ADMIN, admin)) {
+            throw different(ADMIN)
+                    .withNext(Step.of("to replace it:")
+                            .command("tls", "client", path, ADMIN, "--role", ADMIN, "--overwrite"));
+        }
+        if (!isComplete(ADMIN)) {
+            missing.put(ADMIN, admin);
+        }
+        List<String> names = List.copyOf(missing.keySet());
+        checkOurs(names);
+        if (!names.isEmpty() || hasKey()) {
+            signer(KEY, trusted());
+        }
+        if (!all.equals(nodesSoFar())) {
+            writeNodes(all);
+        }
+        for (Map.Entry<String, CertificateClaims> holder : missing.entrySet()) {
+            issue(authority(KEY), holder.getKey(), holder.getValue());
+        }
+        return names;
+    }
+
+    /** Creates a CA in a new or empty directory. Fails for one that has another purpose. */
+    private void createCaIfAbsent() throws IOException {
+        if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+            Files.createDirectories(requireNonNull(path.toAbsolutePath().getParent()));
+            Files.createDirectory(path, OWNER_ONLY);
+        }
+        if (isEmpty()) {
+            Files.setPosixFilePermissions(path, OWNER_ONLY.value());
+            CertificateAuthority ca = CertificateAuthority.create(caValidity());
+            write(path.resolve(KEY), Pem.encode(ca.signer().key()));
+            write(path.resolve(TlsFiles.CA), Pem.encode(ca.signer().chain()));
+        } else if (!Files.exists(path.resolve(TlsFiles.CA))
+                || !Files.exists(path.resolve(NODES)) && !(hasKey() && hasOurCa())) {
+            throw new Failure(
+                            ErrorCode.REFUSED,
+                            path + " exists, but does not hold a CA that raftctl has set up")
                     .unchanged()
-                    .withNext(Step.of("name a new directory, or see this one:")
-                            .command("tls", "show", path));
+                    .withNext("name a new or empty directory");
         }
-        Files.createDirectories(requireNonNull(path.toAbsolutePath().getParent()));
-        Files.createDirectory(path, OWNER_ONLY);
-        CertificateAuthority ca = CertificateAuthority.create(caValidity());
-        write(path.resolve(KEY), Pem.encode(ca.signer().key()));
-        write(path.resolve(TlsFiles.CA), Pem.encode(ca.signer().chain()));
-        writeNodes(nodes);
-        for (Map.Entry<String, Endpoint> node : nodes.entrySet()) {
-            issue(ca, node.getKey(), nodeClaims(node.getKey(), node.getValue(), extraHosts));
+    }
+
+    private boolean isEmpty() throws IOException {
+        if (!Files.isDirectory(path)) {
+            return false;
         }
-        issue(ca, ADMIN, CertificateClaims.ofClient(AccessRole.ADMIN, ""));
+        try (Stream<Path> entries = Files.list(path)) {
+            return entries.findAny().isEmpty();
+        }
+    }
+
+    /** Returns whether the CA's key is here, without which nothing can be issued. */
+    boolean hasKey() {
+        return Files.exists(path.resolve(KEY));
+    }
+
+    /** Returns whether a holder's certificate states these claims, and perhaps further hosts. */
+    private boolean covers(String name, CertificateClaims wanted) throws IOException {
+        CertificateClaims own = claims(name);
+        return Objects.equals(own.node(), wanted.node())
+                && own.role() == wanted.role()
+                && own.prefix().equals(wanted.prefix())
+                && wanted.hosts().stream().allMatch(host -> HostNames.contains(own.hosts(), host));
+    }
+
+    /**
+     * Returns whether a holder has a certificate and its key. An interrupted command may have left
+     * only the certificate. Fails if the files are there, but no node would accept them.
+     */
+    boolean isComplete(String name) throws IOException {
+        Path key = holder(name).resolve(TlsFiles.KEY);
+        if (!has(name) || Files.notExists(key)) {
+            return false;
+        }
+        try {
+            List<X509Certificate> chain =
+                    Pem.read(holder(name).resolve(TlsFiles.CERTIFICATE)).certificates();
+            for (Path ca : List.of(existing(TlsFiles.CA), holder(name).resolve(TlsFiles.CA))) {
+                new TrustedAuthorities(Pem.read(ca).certificates(), ca.toString())
+                        .verify(chain, Side.CLIENT, Instant.now());
+            }
+            if (!new CertifiedKey(Pem.read(key).key(chain.getFirst()), chain).isPair()) {
+                throw unusable(name, key + " is the key of another certificate");
+            }
+            return true;
+        } catch (TlsException e) {
+            throw unusable(name, e.advice().problem());
+        }
+    }
+
+    private Failure unusable(String name, String reason) {
+        return new Failure(ErrorCode.REFUSED, holder(name) + " cannot be used: " + reason)
+                .unchanged()
+                .withNext(Step.of("to replace it:").command("tls", "renew", path, name));
+    }
+
+    private Failure different(String name) {
+        return new Failure(ErrorCode.REFUSED, holder(name) + " holds a different certificate")
+                .unchanged();
     }
 
     /**
@@ -125,7 +244,7 @@ public record CaDirectory(Path path, int days) {
     List<String> inheritedHosts(String id) throws IOException {
         List<String> sources = has(id)
                 ? List.of(id)
-                : nodes().keySet().stream().filter(this::has).toList();
+                : nodesSoFar().keySet().stream().filter(this::has).toList();
         List<String> shared = null;
         for (String source : sources) {
             List<String> hosts = claims(source).hosts();
@@ -178,6 +297,11 @@ public record CaDirectory(Path path, int days) {
         }
     }
 
+    /** Returns the nodes, of which there are none until {@link #create} has listed them. */
+    Map<String, Endpoint> nodesSoFar() throws IOException {
+        return Files.exists(path.resolve(NODES)) ? nodes() : new LinkedHashMap<>();
+    }
+
     void writeNodes(Map<String, Endpoint> nodes) {
         write(path.resolve(NODES), NodeAddresses.format(nodes, "\n") + "\n");
     }
@@ -191,7 +315,10 @@ public record CaDirectory(Path path, int days) {
             throw new Failure(
                             ErrorCode.NOT_FOUND,
                             path + " is not the directory of a CA: it has no " + file)
-                    .withNext("name the directory that raftctl tls init created");
+                    .withNext(
+                            file.equals(KEY) && Files.exists(path.resolve(NODES))
+                                    ? "put ca.key back, because only it can issue certificates"
+                                    : "name the directory that raftctl tls init created");
         }
         return path.resolve(file);
     }
@@ -201,11 +328,9 @@ public record CaDirectory(Path path, int days) {
      * unless {@code overwrite} is true.
      */
     void add(String name, CertificateClaims claims, boolean overwrite) throws IOException {
-        Path directory = holder(name);
         checkOurs(List.of(name));
         if (has(name) && !overwrite) {
-            throw new Failure(ErrorCode.REFUSED, directory + " holds a different certificate")
-                    .unchanged()
+            throw different(name)
                     .withNext("choose another name, or add --overwrite (the old one stays valid)");
         }
         issue(authority(KEY), name, claims);

@@ -6,7 +6,6 @@ import io.raftctl.cli.output.TextPage;
 import io.raftd.protocol.Endpoint;
 import io.raftd.text.ShellWord;
 import io.raftd.tls.HostNames;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -87,11 +86,20 @@ record IssueReport(String message, List<Path> written, List<String> next, boolea
      */
     static String startCommand(Path files, String id, Map<String, Endpoint> nodes, String seeds) {
         Place place = Place.of(id, nodes);
-        String start = "raftd --id " + id + " --listen " + place.address + " --data ";
+        String start = "raftd start --id " + id + " --listen " + place.address + " --data ";
         return place.isTrial()
-                ? start + "data-" + id + " --tls " + ShellWord.of(files) + " " + seeds + " &"
+                ? start + "data-" + id + " --tls " + ShellWord.of(files) + " " + seeds
                 : "on " + place.address.host() + ": " + start + place.directory("/var/lib/raftd")
                         + " --tls " + place.tls() + " " + seeds;
+    }
+
+    /** Returns the commands that add a new node to the cluster at the addresses {@code seeds}. */
+    static List<String> joinCommands(
+            Path files, String id, Map<String, Endpoint> nodes, String seeds) {
+        List<String> next = new ArrayList<>(copyCommands(files, id, nodes));
+        next.add(startCommand(files, id, nodes, "--join " + seeds));
+        next.add("raftctl member add " + id + " " + nodes.get(id));
+        return next;
     }
 
     /**

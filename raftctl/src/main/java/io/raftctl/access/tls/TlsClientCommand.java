@@ -8,7 +8,6 @@ import io.raftctl.cli.Value;
 import io.raftd.text.ShellWord;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateClaims;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,10 +59,13 @@ final class TlsClientCommand extends IssuingVerb {
         CertificateClaims claims =
                 CertificateClaims.ofClient(role.get(), prefix.get() == null ? "" : prefix.get());
         Path directory = ca.holder(name.get());
-        if (!overwrite.isSet() && ca.has(name.get()) && ca.claims(name.get()).equals(claims)) {
+        boolean same = ca.has(name.get())
+                && !overwrite.isSet()
+                && ca.claims(name.get()).equals(claims);
+        if (same && ca.isComplete(name.get())) {
             return IssueReport.UNCHANGED;
         }
-        ca.add(name.get(), claims, overwrite.isSet());
+        ca.add(name.get(), claims, same || overwrite.isSet());
         return new IssueReport(
                 "Created " + directory + " with the role " + role.get()
                         + (prefix.get() == null

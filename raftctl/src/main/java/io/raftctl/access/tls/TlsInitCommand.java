@@ -5,7 +5,6 @@ import io.raftctl.cli.Value;
 import io.raftd.protocol.Endpoint;
 import io.raftd.text.Phrases;
 import io.raftd.text.ShellWord;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +26,8 @@ final class TlsInitCommand extends IssuingVerb {
                 Writes one directory for each node, and DIR/admin for the first
                 administrator. Prints the commands that copy the files, and the next steps for a new
                 cluster and for one that is already running. Works offline.
+                If you run it again, it issues only the certificates that are missing, or prints
+                'unchanged'. Exit code 6 means that an existing one does not fit or is not valid.
                 $ raftctl tls init pki n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001
                 $ raftctl tls init pki n1=db1:7001,n2=db2:7001,n3=db3:7001 --san db.example.com
                 """);
@@ -36,7 +37,32 @@ final class TlsInitCommand extends IssuingVerb {
     IssueReport run(CaDirectory ca) throws IOException {
         Map<String, Endpoint> nodes = NodeAddresses.parse(String.join(" ", listed.get()));
         List<String> extraHosts = ExtraHosts.parse(sans.get());
-        ca.create(nodes, extraHosts);
+        Map<String, Endpoint> before = ca.nodesSoFar();
+        List<String> issued = ca.create(nodes, extraHosts);
+        if (!ca.hasKey()) {
+            globals()
+                    .warn("warning: " + ca
+                            + " has no ca.key, which you need to renew certificates");
+        }
+        if (issued.isEmpty()) {
+            return IssueReport.UNCHANGED;
+        }
+        List<String> joining = new ArrayList<>();
+        for (String id : issued) {
+            if (!before.isEmpty() && nodes.containsKey(id) && !before.containsKey(id)) {
+                joining.addAll(IssueReport.joinCommands(
+                        ca.holder(id), id, ca.nodes(), NodeAddresses.endpoints(before)));
+            }
+        }
+        return new IssueReport(
+                "Created certificates for " + Phrases.and(issued)
+                        + ExtraHosts.mention(extraHosts) + "; keep " + ca.path().resolve("ca.key")
+                        + " off the nodes",
+                issued.stream().map(ca::holder).toList(),
+                joining.isEmpty() ? firstSteps(ca, nodes) : joining);
+    }
+
+    private static List<String> firstSteps(CaDirectory ca, Map<String, Endpoint> nodes) {
         List<String> next = new ArrayList<>();
         String seeds = "--bootstrap " + NodeAddresses.format(nodes, ",");
         for (String id : nodes.keySet()) {
@@ -54,11 +80,6 @@ final class TlsInitCommand extends IssuingVerb {
                 + ShellWord.of(ca.holder(CaDirectory.ADMIN).toAbsolutePath()));
         next.add("export RAFTCTL_ENDPOINTS=" + NodeAddresses.endpoints(nodes));
         next.add("raftctl status");
-        return new IssueReport(
-                "Created certificates for " + Phrases.and(ca.holders())
-                        + ExtraHosts.mention(extraHosts) + "; keep " + ca.path().resolve("ca.key")
-                        + " off the nodes",
-                ca.holders().stream().map(ca::holder).toList(),
-                next);
+        return next;
     }
 }

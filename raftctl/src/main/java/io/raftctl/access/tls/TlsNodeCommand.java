@@ -7,9 +7,7 @@ import io.raftctl.cli.Value;
 import io.raftd.protocol.Endpoint;
 import io.raftd.tls.CertificateClaims;
 import io.raftd.tls.HostNames;
-
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -44,28 +42,28 @@ final class TlsNodeCommand extends IssuingVerb {
         String id = added.keySet().iterator().next();
         Endpoint address = added.values().iterator().next();
         Map<String, Endpoint> nodes = ca.nodes();
-        String seeds = "--join " + NodeAddresses.endpoints(nodes);
+        String seeds = NodeAddresses.endpoints(nodes);
         Endpoint before = nodes.put(id, address);
         List<String> extraHosts =
                 sans.get().isEmpty() ? ca.inheritedHosts(id) : ExtraHosts.parse(sans.get());
         CertificateClaims claims = CaDirectory.nodeClaims(id, address, extraHosts);
-        if (address.equals(before)
+        boolean same = address.equals(before)
                 && ca.has(id)
-                && !overwrite.isSet()
-                && (sans.get().isEmpty() || haveSameHosts(claims, ca.claims(id)))) {
+                && (sans.get().isEmpty() || haveSameHosts(claims, ca.claims(id)));
+        if (same && !overwrite.isSet() && ca.isComplete(id)) {
             return IssueReport.UNCHANGED;
         }
-        ca.add(id, claims, overwrite.isSet());
+        ca.add(id, claims, same || overwrite.isSet());
         ca.writeNodes(nodes);
         String message = "Created " + ca.holder(id) + " for the node at " + address
                 + ExtraHosts.mention(extraHosts);
         if (before != null) {
             return IssueReport.ofReplaced(message, ca, List.of(id), "raftctl health");
         }
-        List<String> next = new ArrayList<>(IssueReport.copyCommands(ca.holder(id), id, nodes));
-        next.add(IssueReport.startCommand(ca.holder(id), id, nodes, seeds));
-        next.add("raftctl member add " + id + " " + address);
-        return new IssueReport(message, List.of(ca.holder(id)), next);
+        return new IssueReport(
+                message,
+                List.of(ca.holder(id)),
+                IssueReport.joinCommands(ca.holder(id), id, nodes, seeds));
     }
 
     private static boolean haveSameHosts(CertificateClaims one, CertificateClaims other) {

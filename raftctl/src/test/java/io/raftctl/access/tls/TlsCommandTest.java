@@ -1,6 +1,7 @@
 package io.raftctl.access.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.GoldenTranscript;
@@ -110,14 +111,6 @@ class TlsCommandTest {
             transcript.run(cli, words(line));
         }
         transcript.verify("tls");
-    }
-
-    @Test
-    void secondInitChangesNothing() throws IOException {
-        succeed("init pki " + NODES);
-        Map<Path, String> before = files();
-        assertThat(cli.run(words("init pki n9=10.0.0.9:7001")).exit()).isEqualTo(6);
-        assertThat(files()).isEqualTo(before);
     }
 
     @Test
@@ -267,5 +260,80 @@ class TlsCommandTest {
         assertThat(new CertifiedKey(Pem.read(directory.resolve("tls.key")).key(chain.get(0)), chain)
                         .isPair())
                 .isTrue();
+    }
+
+    @Test
+    void repeatedInitChangesNothingEvenWithoutTheKeyOfTheCa() throws IOException {
+        succeed("init pki " + NODES + " --san db.example");
+        assertUnchanged("init pki " + NODES + " --san db.example", 0, "");
+        assertUnchanged("init pki n1=10.0.0.1:7001", 0, "");
+        Files.delete(pki().resolve("ca.key"));
+        assertUnchanged("init pki " + NODES, 0, "has no ca.key");
+        assertUnchanged("init pki n4=10.0.0.4:7001", 7, "put ca.key back");
+    }
+
+    private void assertUnchanged(String line, int exit, String message) throws IOException {
+        Map<Path, String> before = files();
+        Cli.Result result = cli.run(words(line));
+        assertThat(result.exit()).as(result.err()).isEqualTo(exit);
+        assertThat(result.out()).isEqualTo(exit == 0 ? "unchanged\n" : "");
+        assertThat(result.err()).contains(message);
+        assertThat(files()).isEqualTo(before);
+    }
+
+    @Test
+    void initIssuesOnlyWhatIsMissing() throws IOException {
+        Files.createDirectory(pki());
+        succeed("init pki n1=10.0.0.1:7001,n2=n2.example:7001 --san db.example");
+        Map<Path, String> before = files();
+        assertThat(cli.run(words("init pki " + NODES)).out())
+                .startsWith("Created certificates for n3;")
+                .contains("--join 10.0.0.1:7001,n2.example:7001", "member add n3")
+                .doesNotContain("--bootstrap");
+        before.remove(pki().resolve("nodes.txt"));
+        assertThat(files()).containsAllEntriesOf(before);
+        assertUnchanged("init pki " + NODES + " --san db.example", 0, "");
+
+        for (String file : List.of("nodes.txt", "n2/tls.key", "admin/tls.key", "admin/tls.crt")) {
+            Files.delete(pki().resolve(file));
+        }
+        assertThat(cli.run(words("init pki " + NODES)).out())
+                .startsWith("Created certificates for admin and n2;");
+        assertUnchanged("init pki " + NODES, 0, "");
+        verifyWithOpenSsl();
+    }
+
+    @Test
+    void initRefusesCertificatesThatDoNotFit() throws IOException {
+        succeed("init pki " + NODES);
+        assertUnchanged("init pki a=h:1,n1=10.0.0.9:7001", 6, "n1=10.0.0.9:7001 --overwrite");
+        assertUnchanged("init pki " + NODES + " --san db.example", 6, "db.example --overwrite");
+        succeed("client pki admin --role reader --overwrite");
+        assertUnchanged("init pki " + NODES, 6, "--role admin --overwrite");
+        assertUnchanged("init pki/n1 " + NODES, 6, "name a new or empty directory");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tls.key", "ca.crt", "tls.crt tls.key ca.crt"})
+    void filesOfAnotherCaAreNeitherAcceptedNorOverwritten(String copied) throws IOException {
+        succeed("init pki " + NODES);
+        succeed("init pki2 " + NODES);
+        for (String file : copied.split(" ", -1)) {
+            Files.writeString(
+                    pki().resolve("n1/" + file),
+                    Files.readString(directory.resolve("pki2/n1/" + file)));
+        }
+        assertUnchanged("init pki " + NODES, 6, "n1 cannot be used");
+        assertUnchanged("node pki n1=10.0.0.1:7001", 6, "tls renew");
+        succeed("renew pki n1");
+        assertUnchanged("init pki " + NODES, 0, "");
+    }
+
+    @Test
+    void expiredCertificateIsNotCalledUnchanged() throws IOException {
+        succeed("init pki " + NODES);
+        new CaDirectory(pki(), 0).renew(List.of("admin"));
+        await().until(() -> cli.run(words("client pki admin --role admin")).exit() != 0);
+        assertUnchanged("init pki " + NODES, 6, "has expired");
     }
 }

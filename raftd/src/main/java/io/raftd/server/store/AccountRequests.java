@@ -79,6 +79,8 @@ public record AccountRequests(StoreCalls calls, Passwords passwords, LocalStore 
         AccountChange change = command(wire);
         if (onlyConfirms(request, store.reader().accounts())) {
             confirmDisabled(arrival);
+        } else if (wire.getOnlyCompare() && wire.getAction() == AuthChange.Action.ADD_USER) {
+            compare(arrival, wire);
         } else if (!setsPassword(wire) || wire.getPassword().isEmpty()) {
             calls.propose(arrival, request, change);
         } else {
@@ -103,11 +105,32 @@ public record AccountRequests(StoreCalls calls, Passwords passwords, LocalStore 
         });
     }
 
+    /** The read confirms that this node's copy of the hash is the current one. */
+    private void compare(Arrival arrival, AuthChange wire) {
+        String hash = Passwords.hashOf(wire.getUser(), store.reader().accounts());
+        passwords.compare(arrival.caller().host(), wire.getPassword(), hash, verdict -> {
+            if (verdict == Passwords.Verdict.BUSY) {
+                arrival.answer(tooManyPasswords());
+                return;
+            }
+            calls.read(arrival, StoreReader.QUERY, false, found -> {
+                StoreReader now = (StoreReader) found;
+                return verdict == Passwords.Verdict.RIGHT
+                                && hash.equals(Passwords.hashOf(wire.getUser(), now.accounts()))
+                        ? ClientResponse.written(new CommandResult.Written(now.revision(), true, 0))
+                        : declined(Declined.Cause.USER_EXISTS, now);
+            });
+        });
+    }
+
+    private static ClientResponse tooManyPasswords() {
+        return ClientResponse.failed(ErrorCode.BUSY, "too many passwords are waiting");
+    }
+
     private void hashAndPropose(Arrival arrival, Request request, AccountChange change) {
         passwords.hash(arrival.caller().host(), request.getAuthChange().getPassword(), hash -> {
             if (hash == null) {
-                arrival.answer(
-                        ClientResponse.failed(ErrorCode.BUSY, "too many passwords are waiting"));
+                arrival.answer(tooManyPasswords());
                 return;
             }
             try {
