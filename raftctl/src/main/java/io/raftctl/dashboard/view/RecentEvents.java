@@ -12,7 +12,6 @@ import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -48,6 +47,7 @@ final class RecentEvents {
     private static final Set<EventType> SNAPSHOTS = Set.of(
             EventType.SNAPSHOT_TAKEN,
             EventType.SNAPSHOT_SENT,
+            EventType.SNAPSHOT_UPLOADED,
             EventType.SNAPSHOT_INSTALLED,
             EventType.LOG_REBUILT,
             EventType.RESTORED);
