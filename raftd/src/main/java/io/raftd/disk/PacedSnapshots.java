@@ -198,6 +198,17 @@ public final class PacedSnapshots implements SnapshotStore {
     }
 
     @Override
+    public long stageUpload(Snapshot snapshot, long offset, byte[] bytes, StateMachine reader)
+            throws IOException {
+        return snapshots.stageUpload(snapshot, offset, bytes, reader);
+    }
+
+    @Override
+    public boolean discardForeign(UUID cluster) throws IOException {
+        return snapshots.discardForeign(cluster);
+    }
+
+    @Override
     public void check(Snapshot snapshot, StateMachine reader, boolean keep) throws IOException {
         snapshots.check(snapshot, reader, keep);
     }

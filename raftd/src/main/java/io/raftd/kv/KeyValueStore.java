@@ -478,6 +478,11 @@ public final class KeyValueStore implements StateMachine {
     }
 
     @Override
+    public @Nullable String whyUnfitForReplica(InputStream in) throws IOException {
+        return StateReader.open(in).whyUnfitForReplica();
+    }
+
+    @Override
     public StateMachine read(InputStream in) throws IOException {
         return new StateLoader(space, heap, StateLoader.Depth.ALL).load(in).keeping(policy);
     }

@@ -308,11 +308,15 @@ public final class StateReader {
     }
 
     /**
-     * Returns whether the state has a history that begins after its own revision, as each
-     * {@link KeyValueStore#viewOfMemory} has. Call this after {@link #end}.
+     * Returns why no replica may go on from this state, or null if one may. Only the bounds of the
+     * history can differ between two sound nodes' states at one entry: a
+     * {@link KeyValueStore#viewOfMemory} has an empty history. So no empty history is trusted,
+     * although a restore leaves one too, until the next revision.
      */
-    public boolean hasEmptyHistory() {
-        return emptyHistory;
+    public @Nullable String whyUnfitForReplica() {
+        return emptyHistory
+                ? "its history is empty, so it may be from a node that had lost its files"
+                : null;
     }
 
     private void trimmedHistory() throws IOException {

@@ -14,9 +14,11 @@ import io.raftd.node.port.Worker;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Snapshot;
+import io.raftd.text.Advice;
 import io.raftd.text.Step;
 import java.io.IOException;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +34,8 @@ final class FileUpload {
     /** The time without a request after which an upload lapses, in ns. */
     static final long PATIENCE = 10_000_000_000L;
 
-    private static final String DAMAGED = "the bytes that it has stored are not those of the file";
+    private static final Advice DAMAGED =
+            Advice.of("the bytes that it has stored are not those of the file");
 
     private final String node;
     private final Ports ports;
@@ -62,7 +65,7 @@ final class FileUpload {
     private long renewedAt;
     private long offerAt;
 
-    private record Failure(Snapshot file, String problem) {}
+    private record Failure(Snapshot file, Advice why) {}
 
     /** {@code uploaded} is the verified file that the node has found at its start, or null. */
     FileUpload(
@@ -82,6 +85,20 @@ final class FileUpload {
     void enter(UUID id, Raft core) {
         cluster = id;
         raft = core;
+    }
+
+    /** Deletes another cluster's file, which the node may have got while it had no cluster. */
+    void discardForeign(UUID own, Consumer<String> problems) {
+        Snapshot held = file;
+        worker.run(
+                () -> snapshots.discardForeign(own),
+                found -> {
+                    if (found && held != null) {
+                        failed(held, Advice.of("it is not from cluster " + own));
+                    }
+                },
+                cause -> problems.accept(
+                        "cannot delete another cluster's file: " + FileProblem.reason(cause)));
     }
 
     /** Answers a request. {@code state} is that of the node as long as it has no cluster. */
@@ -132,7 +149,7 @@ final class FileUpload {
         working = true;
         worker.run(() -> store(request), bytes -> stored(request, bytes), cause -> {
             working = false;
-            failed(wanted, FileProblem.reason(cause));
+            failed(wanted, cause);
             request.reply().refused(whyEnded(wanted));
         });
     }
@@ -140,7 +157,7 @@ final class FileUpload {
     private long store(UploadSnapshot request) throws IOException {
         long here = snapshots.staged(request.file());
         return request.bytes().length > 0 && request.offset() == here
-                ? snapshots.stage(request.file(), here, request.bytes())
+                ? snapshots.stageUpload(request.file(), here, request.bytes(), ports.machine())
                 : here;
     }
 
@@ -179,7 +196,7 @@ final class FileUpload {
                 },
                 cause -> {
                     working = false;
-                    failed(whole, FileProblem.reason(cause));
+                    failed(whole, cause);
                 });
     }
 
@@ -193,7 +210,7 @@ final class FileUpload {
 
     private Refusal whyEnded(Snapshot wanted) {
         return failure != null && failure.file.equals(wanted)
-                ? new Refusal(Reason.FAILED, node + " cannot use the file: " + failure.problem)
+                ? new Refusal(Reason.FAILED, failure.why.within(node + " cannot use the file"))
                 : new Refusal(Reason.NOT_FOUND, node + " no longer expects the file");
     }
 
@@ -218,9 +235,17 @@ final class FileUpload {
     }
 
     /** Ends the upload if this snapshot is its file, so that the leader can send its own. */
-    void failed(Snapshot incoming, String problem) {
+    void failed(Snapshot incoming, IOException cause) {
+        failed(
+                incoming,
+                cause.getCause() instanceof StateTooLarge heap
+                        ? heap.advice()
+                        : Advice.of(FileProblem.reason(cause)));
+    }
+
+    private void failed(Snapshot incoming, Advice why) {
         if (incoming.equals(file)) {
-            failure = new Failure(incoming, problem);
+            failure = new Failure(incoming, why);
             file = null;
         }
     }

@@ -1,5 +1,7 @@
 package io.raftd.node;
 
+import static java.util.Objects.requireNonNull;
+
 import io.raftd.capacity.work.WorkBudget;
 import io.raftd.node.autopilot.Discovery;
 import io.raftd.node.port.BootstrapMessage;
@@ -144,7 +146,7 @@ public final class Node {
                 discovery,
                 ports,
                 disk,
-                this::enter);
+                this::enterFirst);
         this.upload = new FileUpload(
                 self.node(), recovered.uploaded(), ports, options.settings().heartbeat(), now);
         this.commitLag = new CommitLag(now);
@@ -152,6 +154,12 @@ public final class Node {
         if (recovered.cluster() != null) {
             enter(recovered.cluster(), recovered.stored());
         }
+    }
+
+    private Raft enterFirst(UUID id, StoredState stored) {
+        Raft raft = enter(id, stored);
+        requireNonNull(cluster).snapshots.entered(id);
+        return raft;
     }
 
     private Raft enter(UUID id, StoredState stored) {

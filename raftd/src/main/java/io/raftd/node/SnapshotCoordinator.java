@@ -22,6 +22,7 @@ import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -285,6 +286,11 @@ final class SnapshotCoordinator {
                             Reason.FAILED,
                             "cannot read " + snapshot + ": " + FileProblem.reason(failure));
                 });
+    }
+
+    /** Call this when a node without a cluster has bootstrapped or joined one. */
+    void entered(UUID cluster) {
+        upload.discardForeign(cluster, why -> problem = why);
     }
 
     private static void refuse(Reply<?> reply, Reason reason, String message) {

@@ -45,7 +45,7 @@ final class SnapshotReceiver {
     private @Nullable Failures failures;
 
     /** A snapshot that the heap cannot hold. It is not examined again. */
-    private @Nullable Snapshot tooLarge;
+    private @Nullable TooLarge tooLarge;
 
     /** The snapshot of the latest transfer. */
     private @Nullable Snapshot latest;
@@ -82,6 +82,8 @@ final class SnapshotReceiver {
                     bytes > before && left > 0 ? (Long) (long) (left * msPerByte) : null);
         }
     }
+
+    private record TooLarge(Snapshot snapshot, IOException cause) {}
 
     /** A series of failed attempts, with the times of the first and the last in ns. */
     private record Failures(String problem, long first, long last) {}
@@ -166,8 +168,8 @@ final class SnapshotReceiver {
         Snapshot snapshot = chunk.snapshot();
         latest = snapshot;
         installed = false;
-        if (snapshot.equals(tooLarge)) {
-            upload.failed(snapshot, requireNonNull(failures).problem);
+        if (tooLarge != null && snapshot.equals(tooLarge.snapshot)) {
+            upload.failed(snapshot, tooLarge.cause);
             failed(requireNonNull(failures).problem, clock.getAsLong());
             return;
         }
@@ -204,8 +206,10 @@ final class SnapshotReceiver {
                 failure -> {
                     storing = false;
                     worker.thread().execute(snapshots::endCheck);
-                    upload.failed(snapshot, FileProblem.reason(failure));
-                    tooLarge = failure.getCause() instanceof StateTooLarge ? snapshot : null;
+                    upload.failed(snapshot, failure);
+                    tooLarge = failure.getCause() instanceof StateTooLarge
+                            ? new TooLarge(snapshot, failure)
+                            : null;
                     failed(
                             "cannot receive " + snapshot + ": " + FileProblem.reason(failure),
                             clock.getAsLong());

@@ -53,6 +53,17 @@ public class NoSnapshots implements SnapshotStore {
     }
 
     @Override
+    public long stageUpload(Snapshot snapshot, long offset, byte[] bytes, StateMachine reader)
+            throws IOException {
+        throw none();
+    }
+
+    @Override
+    public boolean discardForeign(UUID cluster) {
+        return false;
+    }
+
+    @Override
     public void check(Snapshot snapshot, StateMachine reader, boolean keep) {}
 
     @Override

@@ -1,6 +1,10 @@
 package io.raftd.sim;
 
+import io.raftd.kv.KeyValueStore;
+import io.raftd.kv.NewClusterState;
+import io.raftd.kv.StateSummary;
 import io.raftd.node.NodeStatus;
+import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.snapshot.SnapshotHeader;
@@ -9,6 +13,7 @@ import io.raftd.storage.snapshot.SnapshotWriter;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +27,7 @@ record CarriedFile(UUID cluster, Snapshot snapshot, byte[] bytes) {
         /** A byte changes on the way to the node. */
         DAMAGED,
         OTHER_CLUSTER,
-        /** A recovered cluster has another id, and goes on with the same index and term. */
+        /** The state that a recovery makes, with the same last entry and another cluster id. */
         RECOVERED_CLUSTER,
         /** The same, but the operator passes it off as a file of this cluster. */
         DISGUISED,
@@ -31,7 +36,14 @@ record CarriedFile(UUID cluster, Snapshot snapshot, byte[] bytes) {
         /** The last entry is from a term in which it was not committed. */
         OTHER_TERM,
         /** The last entry is beyond the end of the log. */
-        NOT_COMMITTED
+        NOT_COMMITTED,
+        /** A node that has lost its files leaves out the history, whose bounds are replicated. */
+        FROM_MEMORY;
+
+        /** Returns whether only the node can find this, because the leader never sees the bytes. */
+        boolean isInBytes() {
+            return this == DAMAGED || this == DISGUISED || this == FROM_MEMORY;
+        }
     }
 
     /** Copies a node's newest snapshot, or returns null if it is down or has none. */
@@ -53,7 +65,18 @@ record CarriedFile(UUID cluster, Snapshot snapshot, byte[] bytes) {
                 yield new CarriedFile(cluster, snapshot, damaged);
             }
             case OTHER_CLUSTER -> rewritten(OTHER, 0, 0, 1);
-            case RECOVERED_CLUSTER -> rewritten(OTHER, 0, 0, 0);
+            case RECOVERED_CLUSTER ->
+                written(OTHER, snapshot.point(), out -> {
+                    NewClusterState recovery = new NewClusterState();
+                    StateSummary read =
+                            recovery.open(state(), (_, ttlMs, _) -> ttlMs).end();
+                    recovery.write(read, state(), 1 << 30, out);
+                });
+            case FROM_MEMORY ->
+                written(
+                        cluster,
+                        snapshot.point(),
+                        out -> new KeyValueStore().read(state()).viewOfMemory().writeTo(out));
             case DISGUISED -> {
                 CarriedFile other = with(Flaw.RECOVERED_CLUSTER);
                 yield new CarriedFile(cluster, other.snapshot, other.bytes);
@@ -75,10 +98,18 @@ record CarriedFile(UUID cluster, Snapshot snapshot, byte[] bytes) {
                 end.wallTimeMs(),
                 end.configurationIndex(),
                 end.configuration());
+        return written(of, changed, out -> state().transferTo(out));
+    }
+
+    private InputStream state() throws IOException {
+        return new SnapshotReader(new ByteArrayInputStream(bytes)).state();
+    }
+
+    private static CarriedFile written(UUID of, SnapshotPoint end, StateMachine.View state) {
         try {
             ByteArrayOutputStream out = new ByteArrayOutputStream();
-            SnapshotWriter writer = new SnapshotWriter(out, of, changed);
-            new SnapshotReader(new ByteArrayInputStream(bytes)).state().transferTo(writer);
+            SnapshotWriter writer = new SnapshotWriter(out, of, end);
+            state.writeTo(writer);
             return new CarriedFile(of, writer.end(), out.toByteArray());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

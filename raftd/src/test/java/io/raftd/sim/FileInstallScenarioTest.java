@@ -242,7 +242,7 @@ class FileInstallScenarioTest {
     @EnumSource
     void memberNeverUsesAFlawedFile(Flaw flaw) {
         CarriedFile file = fallBehind().with(flaw);
-        if (flaw != Flaw.DAMAGED && flaw != Flaw.DISGUISED) {
+        if (!flaw.isInBytes()) {
             assertThat(confirm(file, null).refusal()).isEqualTo(Reason.UNSAFE);
         }
         assertUnused(file, () -> {
@@ -260,10 +260,20 @@ class FileInstallScenarioTest {
         assertUnused(file, () -> {
             SimUpload upload = upload(file, HEARTBEAT);
             cluster.run(3 * SECOND);
-            assertThat(upload.refusal() != null)
-                    .isEqualTo(flaw == Flaw.DAMAGED || flaw == Flaw.DISGUISED);
+            assertThat(upload.refusal() != null).isEqualTo(flaw.isInBytes());
             cluster.world().operator().bringBack(node);
         });
+    }
+
+    @Test
+    void fileOfAnotherClusterDoesNotDelayANewNode() {
+        waitToJoin();
+        CarriedFile file = saveAfter(2 * KEPT_ENTRIES).with(Flaw.OTHER_CLUSTER);
+        SimUpload upload = upload(file, HEARTBEAT);
+        cluster.await("it keeps the file", 3 * SECOND, () -> upload.state() == State.KEPT);
+        cluster.world().operator().bringBack(node);
+        cluster.await("it joins", LAPSE, () -> status(node).cluster() != null);
+        cluster.await("it installs the leader's snapshot", 3 * SECOND, () -> newest(node) != null);
     }
 
     @Test

@@ -156,6 +156,11 @@ final class WatchedStore implements StateMachine {
         });
     }
 
+    @Override
+    public @Nullable String whyUnfitForReplica(InputStream in) throws IOException {
+        return store.whyUnfitForReplica(in);
+    }
+
     private StateMachine watch(StateMachine loaded) {
         return new WatchedStore((KeyValueStore) loaded, watched, coordination, migrates, true);
     }

@@ -20,7 +20,7 @@ final class CarriedSnapshot {
     private final RewindableFile file;
     private final Contents contents;
     private final SnapshotFileInfo description;
-    private final boolean emptyHistory;
+    private final @Nullable String whyUnfit;
     private @Nullable InputStream in;
     private long position;
 
@@ -29,7 +29,7 @@ final class CarriedSnapshot {
         this.file = file;
         SnapshotFile parsed = SnapshotFile.open(file.input().name(), file.rewind());
         contents = parsed.end();
-        emptyHistory = parsed.hasEmptyHistory();
+        whyUnfit = parsed.whyUnfitForReplica();
         description = parsed.describe(contents);
     }
 
@@ -59,13 +59,10 @@ final class CarriedSnapshot {
                 .build();
     }
 
-    /**
-     * Returns whether this may be the backup of a node that has lost its files. Such a backup has
-     * the right last entry, but a state that no replica ever had, because it leaves out the
-     * history.
-     */
-    boolean mayBeFromMemory() {
-        return emptyHistory;
+    /** Returns why every node would refuse the state in this file, or null. */
+    @Nullable
+    String whyUnfit() {
+        return whyUnfit;
     }
 
     /** Returns the bytes at an offset. There are none at the end, or if the offset is far ahead. */

@@ -9,10 +9,8 @@ import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.SnapshotConfirm;
-import io.raftd.protocol.wire.SnapshotList;
 import io.raftd.text.Step;
 import java.time.Duration;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,16 +57,13 @@ final class FileConfirmation {
             throw new Failure(ErrorCode.NO_LEADER, "there is no leader to confirm " + file.name())
                     .withNext(Step.run("doctor"));
         }
-        if (file.mayBeFromMemory() && !isStoredByMember()) {
+        if (file.whyUnfit() != null) {
             throw new Failure(
                             ErrorCode.REFUSED,
-                            file.name()
-                                    + " has no history, so it may be from a node"
-                                    + " that had lost its files")
-                    .withDetails(List.of(
-                            "such a backup can be restored, but differs from the members' state"))
+                            "no node can go on from " + file.name() + ": " + file.whyUnfit())
                     .withNext(
-                            Step.note("for a new file:").command("snapshot", "save", "FILE"),
+                            Step.note("for a new file, after any write:")
+                                    .command("snapshot", "save", "FILE"),
                             SnapshotInstallCommand.restore(file.argument()));
         }
         leader = asked;
@@ -107,16 +102,5 @@ final class FileConfirmation {
                     .then(Step.note("without a file, the leader sends its own snapshot"))
                     .then(SnapshotInstallCommand.restore(file.argument()));
         }
-    }
-
-    /** Returns whether the file is a member's newest snapshot, whose state a replica has had. */
-    private boolean isStoredByMember() {
-        Request list = Request.newBuilder()
-                .setSnapshotList(SnapshotList.getDefaultInstance())
-                .build();
-        return probe.client().askAll(list, BRIEFLY).stream()
-                .flatMap(reply ->
-                        reply.outcome().response().getSnapshotsListed().getSnapshotsList().stream())
-                .anyMatch(stored -> stored.getDigest().equals(file.info().getDigest()));
     }
 }

@@ -1,7 +1,6 @@
 package io.raftctl.backup.snapshot;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.GeneralSteps;
@@ -16,10 +15,10 @@ import io.raftd.protocol.wire.SnapshotUpload;
 import io.raftd.protocol.wire.SnapshotUpload.Step;
 import io.raftd.protocol.wire.SnapshotUploaded;
 import io.raftd.protocol.wire.SnapshotUploaded.State;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -106,9 +105,18 @@ final class FileUpload {
                 return status;
             }
             job.progress().show(0, 1, "waiting for " + target.name + " to answer");
-            job.awaitRetry(Failure.of(answer));
+            job.awaitRetry(unanswered(answer));
             confirmation.recheck();
         }
+    }
+
+    /** A node that is behind cannot check a password, because its users may be out of date. */
+    private Failure unanswered(Outcome answer) {
+        Failure failure = Failure.of(answer);
+        return answer.code() == ErrorCode.BUSY
+                ? failure.withDetails(List.of(target.name
+                        + " accepts no password while it is behind, so use an admin's certificate"))
+                : failure;
     }
 
     private void track(SnapshotUploaded status, Job job) {
@@ -148,7 +156,13 @@ final class FileUpload {
                             "upgrade " + target.name + ", or let the leader send its own snapshot");
         }
         if (answer.code() == ErrorCode.FAILED) {
-            throw Failure.of(answer).withNext("remove the cause, and " + GeneralSteps.RUN_AGAIN);
+            Failure failure = Failure.of(answer);
+            throw answer.advice().steps().isEmpty()
+                    ? failure.withNext("remove the cause, and " + GeneralSteps.RUN_AGAIN)
+                    : failure.then(GeneralSteps.RUN_AGAIN);
+        }
+        if (answer.code() == ErrorCode.BUSY) {
+            throw unanswered(answer);
         }
         return Failure.check(answer).response().getSnapshotUploaded();
     }

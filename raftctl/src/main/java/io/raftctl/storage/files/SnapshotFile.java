@@ -302,9 +302,9 @@ public final class SnapshotFile {
                 .build();
     }
 
-    /** See {@link StateReader#hasEmptyHistory}. */
-    public boolean hasEmptyHistory() {
-        return state.hasEmptyHistory();
+    /** See {@link StateReader#whyUnfitForReplica}. */
+    public @Nullable String whyUnfitForReplica() {
+        return state.whyUnfitForReplica();
     }
 
     SnapshotHeader header() {

@@ -125,18 +125,13 @@ class FileInstallTest {
     @Test
     void refusesABackupFromMemory() throws IOException {
         Files.write(file, SampleSnapshot.fromMemory().bytes());
-        cluster.on(OpCase.SNAPSHOT_LIST, (_, _, _) -> Answer.of(Response.newBuilder()));
-        assertNothingUploaded(6, "has no history");
+        assertNothingUploaded(6, "its history is empty");
     }
 
     @Test
-    void takesAFileWithoutHistoryThatAMemberHasStored() throws IOException {
-        SampleSnapshot empty = SampleSnapshot.fromMemory();
-        Files.write(file, empty.bytes());
-        Response.Builder listed = Response.newBuilder();
-        listed.getSnapshotsListedBuilder().addSnapshots(empty.info());
-        cluster.on(OpCase.SNAPSHOT_LIST, (_, _, _) -> Answer.of(listed.clone()));
-        assertThat(install("--dry-run").exit()).isZero();
+    void pointsToACertificateIfTheNodeCannotCheckAPassword() {
+        cluster.on(OpCase.SNAPSHOT_UPLOAD, (_, _, _) -> Answer.failed(ErrorCode.BUSY, "old users"));
+        assertThat(install("--timeout", "2s").err()).contains("use an admin's certificate");
     }
 
     @Test

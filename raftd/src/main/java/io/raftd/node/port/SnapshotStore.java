@@ -70,6 +70,18 @@ public interface SnapshotStore {
     long stage(Snapshot snapshot, long offset, byte[] bytes) throws IOException;
 
     /**
+     * Like {@link #stage}, for an operator's file. A leader can have any whole file installed, also
+     * after a crash, so the last chunk is stored only if the state is
+     * {@linkplain StateMachine#whyUnfitForReplica fit for a replica}. Otherwise the file is
+     * deleted.
+     */
+    long stageUpload(Snapshot snapshot, long offset, byte[] bytes, StateMachine reader)
+            throws IOException;
+
+    /** Deletes the staged bytes of another cluster's file. Returns whether there were any. */
+    boolean discardForeign(UUID cluster) throws IOException;
+
+    /**
      * Verifies the stored bytes of an incoming snapshot ahead of {@link #install}, which gives the
      * verdict. Each call goes on where the last one ended.
      *
@@ -82,7 +94,7 @@ public interface SnapshotStore {
      * Verifies a completely received snapshot of a cluster that this node has yet to join, and
      * makes the bytes durable. If verification fails, discards them and returns false.
      *
-     * @throws StateTooLarge if {@link #load} would
+     * @throws StateTooLarge if {@link #load} would. The bytes are then discarded too.
      */
     boolean keepStaged(Snapshot snapshot, UUID cluster, StateMachine reader) throws IOException;
 

@@ -221,4 +221,12 @@ public interface StateMachine {
         read(in);
         return Optional.empty();
     }
+
+    /**
+     * Reads the start of a state that an operator supplies, and returns why it may differ from the
+     * replicas' state at the same entry, or null. Any thread may call this at any time.
+     */
+    default @Nullable String whyUnfitForReplica(InputStream in) throws IOException {
+        return null;
+    }
 }

@@ -5,6 +5,7 @@ import io.raftd.names.SnapshotStep;
 import io.raftd.node.port.SnapshotStore;
 import io.raftd.node.port.SnapshotWork;
 import io.raftd.node.port.StateMachine;
+import io.raftd.node.port.StateTooLarge;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.file.ArchivedFiles;
@@ -18,9 +19,11 @@ import io.raftd.storage.file.FileInput;
 import io.raftd.storage.file.KnownFile;
 import io.raftd.storage.file.SpaceReservations;
 import io.raftd.storage.history.HistoryDirectory;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
@@ -28,6 +31,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -364,6 +368,53 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     }
 
     @Override
+    public synchronized long stageUpload(
+            Snapshot snapshot, long offset, byte[] bytes, StateMachine reader) throws IOException {
+        checkOpen();
+        if (offset + bytes.length == snapshot.bytes()) {
+            String part = PartFiles.part(snapshot);
+            InputStream stored =
+                    offset == 0 ? InputStream.nullInputStream() : new FileInput(source(part));
+            try {
+                Optional<String> why = new SnapshotReader(
+                                new SequenceInputStream(stored, new ByteArrayInputStream(bytes)))
+                        .parsePart(state -> Optional.ofNullable(reader.whyUnfitForReplica(state)));
+                if (why.isPresent()) {
+                    throw new IOException(why.get());
+                }
+            } catch (IOException e) {
+                discard(part, e);
+                throw e;
+            }
+        }
+        return parts.stage(snapshot, offset, bytes);
+    }
+
+    @Override
+    public synchronized boolean discardForeign(UUID own) throws IOException {
+        checkOpen();
+        boolean found = false;
+        for (String part : PartFiles.among(files.list(DirectoryLayout.SNAPSHOTS))) {
+            if (!isFrom(own, part)) {
+                files.delete(part);
+                found = true;
+            }
+        }
+        return found;
+    }
+
+    private boolean isFrom(UUID own, String part) throws IOException {
+        try {
+            return new SnapshotReader(new FileInput(source(part)))
+                    .header()
+                    .cluster()
+                    .equals(own);
+        } catch (DamagedSnapshotException noHeader) {
+            return false;
+        }
+    }
+
+    @Override
     public synchronized void check(Snapshot snapshot, StateMachine reader, boolean keep)
             throws IOException {
         checkOpen();
@@ -396,6 +447,10 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
                 files.delete(part);
                 return false;
             }
+        } catch (StateTooLarge e) {
+            // The next start would take a whole file for one that has passed.
+            files.delete(part);
+            throw e;
         } finally {
             once.cancel();
         }
