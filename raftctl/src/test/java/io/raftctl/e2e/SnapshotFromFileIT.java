@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.raftd.client.ClusterClient;
+import io.raftd.cluster.TestHost;
+import io.raftd.cluster.Volume;
 import io.raftd.fixture.LiveNode;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.node.port.StateMachine;
@@ -156,6 +158,23 @@ class SnapshotFromFileIT {
         assertThat(cluster.inside("snapshot", "install", "n2", "--from", file).err())
                 .contains("the heap is too small", "\n  next: start the node with");
         assertThat(small.data().resolve("snapshots")).isEmptyDirectory();
+    }
+
+    @Test
+    void fileLeavesTheReserveOfTheDiskFree() throws IOException {
+        TestHost.needsMounts();
+        cluster.bootstrap(1);
+        cluster.awaitHealthy();
+        new NumberedKeys(cluster, "large-", VALUE).write(KEYS);
+        String file = putAndSave("large");
+        try (Volume _ = Volume.tmpfs(cluster.directory("n2"), STATE * 5 / 4)) {
+            LiveNode small = cluster.add("n2", "--join", cluster.endpoints());
+            small.start();
+            String error =
+                    cluster.inside("snapshot", "install", "n2", "--from", file).err();
+            small.kill();
+            assertThat(error).contains("would use up the disk's reserve");
+        }
     }
 
     /** The leader cannot check a file's keys, so this is left to the comparison of digests. */

@@ -5,7 +5,6 @@ import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.SnapshotUpload;
-
 import java.util.Locale;
 import java.util.stream.Collectors;
 
@@ -29,6 +28,7 @@ public final class Actions {
             case RESTORE -> "snapshot restore " + words(request.getRestore().getStepCase());
             case SNAPSHOT_SEND ->
                 "snapshot install " + request.getSnapshotSend().getNode();
+            case SNAPSHOT_CONFIRM -> "snapshot install --from";
             case SNAPSHOT_UPLOAD ->
                 (request.getSnapshotUpload().getStep() == SnapshotUpload.Step.PLAN ? "plan " : "")
                         + "snapshot upload";

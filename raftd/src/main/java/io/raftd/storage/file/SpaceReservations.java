@@ -2,7 +2,6 @@ package io.raftd.storage.file;
 
 import io.raftd.node.port.DiskPlan;
 import io.raftd.storage.file.DataFiles.NoSpaceException;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -126,6 +125,15 @@ public final class SpaceReservations {
         return files.sharesSpace(folder, DirectoryLayout.LOG)
                 ? admits(fileBytes, free)
                 : fileBytes <= free;
+    }
+
+    /**
+     * Returns whether a file of this size would leave the present {@link DiskPlan#reserve} free.
+     */
+    public boolean leavesReserve(DataFiles files, String folder, long fileBytes)
+            throws IOException {
+        long free = files.freeBytes(folder);
+        return free - fileBytes >= new DiskPlan(free, survey.plan().used(), 0).reserve();
     }
 
     private synchronized boolean admits(long fileBytes, long free) {

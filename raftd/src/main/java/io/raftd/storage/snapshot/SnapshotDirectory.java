@@ -19,6 +19,7 @@ import io.raftd.storage.file.FileInput;
 import io.raftd.storage.file.KnownFile;
 import io.raftd.storage.file.SpaceReservations;
 import io.raftd.storage.history.HistoryDirectory;
+import io.raftd.text.Phrases;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -371,6 +372,13 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     public synchronized long stageUpload(
             Snapshot snapshot, long offset, byte[] bytes, StateMachine reader) throws IOException {
         checkOpen();
+        // Unlike the leader's snapshot, a file is never the node's only way to catch up.
+        if (offset == 0
+                && !reservations.leavesReserve(
+                        files, DirectoryLayout.SNAPSHOTS, snapshot.bytes())) {
+            throw new IOException(
+                    "its " + Phrases.size(snapshot.bytes()) + " would use up the disk's reserve");
+        }
         if (offset + bytes.length == snapshot.bytes()) {
             String part = PartFiles.part(snapshot);
             InputStream stored =
