@@ -72,4 +72,14 @@ class RepeatedSetUpIT extends ScriptedNode {
                         .lines())
                 .hasSize(3);
     }
+
+    @Test
+    void certificatesFitTheirCaAfterSeveralRunsAtOnce() {
+        String init = "raftctl tls init pki n1=db1:7001,n2=db2:7001";
+        succeed((init + " & ").repeat(4) + "wait");
+        assertThat(succeed(init).out()).startsWith("unchanged");
+        assertThat(succeed("rm -r pki/n2; " + init).out())
+                .contains("Created certificates for n2")
+                .doesNotContain("--accept-plain");
+    }
 }

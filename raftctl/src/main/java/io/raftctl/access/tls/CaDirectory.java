@@ -1,6 +1,8 @@
 package io.raftctl.access.tls;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static java.util.Objects.requireNonNull;
 
 import io.raftctl.cli.Failure;
@@ -26,6 +28,7 @@ import io.raftd.tls.TlsFiles;
 import io.raftd.tls.TrustedAuthorities;
 import io.raftd.tls.TrustedAuthorities.Side;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -56,6 +59,7 @@ import org.jspecify.annotations.Nullable;
  *   ca.key       the key that signs new certificates
  *   next-ca.key  the new CA's key, between steps 1 and 2 of a rotation
  *   nodes.txt    one line ID=HOST:PORT for each node
+ *   .lock        makes two runs of tls init take turns
  *   NAME/        ca.crt, tls.crt and tls.key of one holder
  * </pre>
  *
@@ -76,6 +80,7 @@ public record CaDirectory(Path path, int days) {
     private static final String KEY = "ca.key";
     private static final String NEXT_KEY = "next-ca.key";
     private static final String NODES = "nodes.txt";
+    private static final String LOCK = ".lock";
     private static final List<String> LOCAL_HOSTS = List.of("localhost", "127.0.0.1");
     private static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
@@ -92,6 +97,27 @@ public record CaDirectory(Path path, int days) {
             throw Failure.usage("'admin' is the name of the first client")
                     .withNext("give the node another id");
         }
+        if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+            Files.createDirectories(path);
+        }
+        if (!Files.exists(path.resolve(LOCK))) {
+            requireEmptyOrOurs();
+        }
+        if (!Files.isWritable(path)) {
+            return createMissing(nodes, extraHosts);
+        }
+        try (FileChannel lock = FileChannel.open(
+                        path.resolve(LOCK),
+                        Set.of(CREATE, WRITE),
+                        PosixFilePermissions.asFileAttribute(
+                                PosixFilePermissions.fromString("rw-------")));
+                var _ = lock.lock()) {
+            return createMissing(nodes, extraHosts);
+        }
+    }
+
+    private List<String> createMissing(Map<String, Endpoint> nodes, List<String> extraHosts)
+            throws IOException {
         createCaIfAbsent();
         Map<String, Endpoint> all = nodesSoFar();
         Map<String, CertificateClaims> missing = new TreeMap<>();
@@ -143,19 +169,20 @@ public record CaDirectory(Path path, int days) {
         return names;
     }
 
-    /** Creates a CA in a new or empty directory. Fails for one that has another purpose. */
     private void createCaIfAbsent() throws IOException {
-        if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-            Files.createDirectories(requireNonNull(path.toAbsolutePath().getParent()));
-            Files.createDirectory(path, OWNER_ONLY);
-        }
+        requireEmptyOrOurs();
         if (isEmpty()) {
             Files.setPosixFilePermissions(path, OWNER_ONLY.value());
             CertificateAuthority ca = CertificateAuthority.create(caValidity());
             write(path.resolve(KEY), Pem.encode(ca.signer().key()));
             write(path.resolve(TlsFiles.CA), Pem.encode(ca.signer().chain()));
-        } else if (!Files.exists(path.resolve(TlsFiles.CA))
-                || !Files.exists(path.resolve(NODES)) && !(hasKey() && hasOurCa())) {
+        }
+    }
+
+    private void requireEmptyOrOurs() throws IOException {
+        boolean isOurs = Files.exists(path.resolve(TlsFiles.CA))
+                && (Files.exists(path.resolve(NODES)) || hasKey() && hasOurCa());
+        if (!isOurs && !isEmpty()) {
             throw new Failure(
                             ErrorCode.REFUSED,
                             path + " exists, but does not hold a CA that raftctl has set up")
@@ -169,7 +196,7 @@ public record CaDirectory(Path path, int days) {
             return false;
         }
         try (Stream<Path> entries = Files.list(path)) {
-            return entries.findAny().isEmpty();
+            return entries.allMatch(path.resolve(LOCK)::equals);
         }
     }
 

@@ -4,7 +4,6 @@ import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.NodeId;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.TypedText;
-
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -46,6 +45,9 @@ final class NodeAddresses {
 
     /** Returns only the addresses, separated by commas. */
     static String endpoints(Map<String, Endpoint> nodes) {
-        return nodes.values().stream().map(Endpoint::toString).collect(Collectors.joining(","));
+        return nodes.values().stream()
+                .map(Endpoint::toString)
+                .distinct()
+                .collect(Collectors.joining(","));
     }
 }

@@ -54,10 +54,14 @@ final class TlsInitCommand extends IssuingVerb {
                         ca.holder(id), id, ca.nodes(), NodeAddresses.endpoints(before)));
             }
         }
+        String message = "Created certificates for " + Phrases.and(issued)
+                + ExtraHosts.mention(extraHosts) + "; keep " + ca.path().resolve("ca.key")
+                + " off the nodes";
+        if (joining.isEmpty() && issued.size() <= nodes.size()) {
+            return IssueReport.ofReplaced(message, ca, issued, "raftctl status");
+        }
         return new IssueReport(
-                "Created certificates for " + Phrases.and(issued)
-                        + ExtraHosts.mention(extraHosts) + "; keep " + ca.path().resolve("ca.key")
-                        + " off the nodes",
+                message,
                 issued.stream().map(ca::holder).toList(),
                 joining.isEmpty() ? firstSteps(ca, nodes) : joining);
     }
