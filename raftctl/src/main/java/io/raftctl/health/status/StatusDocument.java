@@ -110,11 +110,15 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
 
     /**
      * Returns the command that brings the joiner in, or {@code doctor} if something must come
-     * first.
+     * first. A script may run it, so it never replaces a voter that might come back.
      */
     private Step joinCommand(Joiner joiner) {
-        List<String> command =
-                Steps.firstCommand(new MemberAdvice(view).join(JoinerView.of(joiner)));
+        MemberAdvice advice = new MemberAdvice(view);
+        JoinerView waiting = JoinerView.of(joiner);
+        if (advice.replaceableBy(waiting) != null) {
+            return Step.run("member", "add", waiting.id(), waiting.address());
+        }
+        List<String> command = Steps.firstCommand(advice.join(waiting));
         return command.isEmpty() ? Step.run("doctor") : Step.run(command);
     }
 

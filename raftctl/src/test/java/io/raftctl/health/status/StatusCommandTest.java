@@ -144,6 +144,9 @@ class StatusCommandTest {
                     if n3 will come back: raftctl member add n4 n4.example:7001
             """);
         assertThat(cluster.cli().run("dashboard", "--once").out()).contains("select n3");
+        assertThat(cluster.cli().run("status", "-o", "json").out())
+                .contains("member add n4")
+                .doesNotContain("member replace");
     }
 
     private static Joiner.Builder joiner(String id, String disk) {
