@@ -23,6 +23,7 @@ import io.raftd.host.LastStartFile;
 import io.raftd.host.MarkerFile;
 import io.raftd.host.NativeLibraries;
 import io.raftd.host.PortProbe;
+import io.raftd.host.Release200Settings;
 import io.raftd.host.RunState;
 import io.raftd.host.RunState.Phase;
 import io.raftd.host.StartCommand;
@@ -254,7 +255,8 @@ final class Service {
             if (foreign != null) {
                 throw ExitException.usage(foreign);
             }
-            DiskFiles files = DiskFiles.open(config.data(), this::fsynced);
+            Release200Settings.preserve(config.data());
+            DiskFiles files = DiskFiles.openForNode(config.data(), this::fsynced);
             List<Path> readable = OwnerOnly.tighten(config.data());
             if (!readable.isEmpty()) {
                 log.warn(DataPathProblem.readable(config.data(), readable.getFirst()));

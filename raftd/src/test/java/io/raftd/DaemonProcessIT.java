@@ -142,6 +142,7 @@ class DaemonProcessIT {
         assertThat(ready).doesNotExist();
         assertThat(entries(directory.resolve("n1")))
                 .containsExactly(
+                        ".last-start",
                         ".raftd",
                         "commit",
                         "events",

@@ -57,6 +57,25 @@ class StoredSettingsIT extends ScriptedNode {
     }
 
     @Test
+    void heapMayComeFromAVariableForAllJavaPrograms() {
+        String general = "unset RAFTD_JAVA_OPTS; JAVA_TOOL_OPTIONS=";
+        String limit = " >&2; raftctl member settings n1 | grep max-state";
+        String small = succeed(general + "-Xmx200m " + start + limit).out();
+        assertThat(succeed(general + " raftd restart --data n1" + limit).out()).isEqualTo(small);
+        assertThat(succeed(general + "-Xmx300m raftd restart --data n1" + limit).out())
+                .isNotEqualTo(small);
+    }
+
+    @Test
+    void restoredNodeDoesNotInheritTheSettingsOfAnEarlierOne() {
+        succeed(start + " && raftctl snapshot save a.snap --timeout 50s && " + STOP
+                + "; rm -r n1/*");
+        succeed("raftctl snapshot restore a.snap --data-dir n1 --id n1 --listen 127.0.0.1:"
+                + FreePorts.one() + " --yes");
+        assertFails(SHORT, 2, "does not say how its node was started");
+    }
+
+    @Test
     void fullCommandInheritsNothingAndAFailedOneIsNotStored() throws IOException {
         succeed(start + " --zone a && " + STOP + " && " + start + " --history 1h && " + STOP);
         assertFails(start.replace("n1=", "n2=").replace("--id n1", "--id n2"), 66, "belongs to");
@@ -137,8 +156,8 @@ class StoredSettingsIT extends ScriptedNode {
     void rootNeverTrustsAnotherUsersSettings() {
         TestHost.needsRoot("give a file to another user");
         succeed(start + " && " + STOP + "; chown nobody n1/.last-start");
-        assertFails(SHORT, 2, "runuser -u nobody -- raftd");
-        assertFails("chown root n1/.last-start; chown nobody n1; " + SHORT, 2, "belongs to nobody");
+        assertFails(SHORT, 2, "n1/.last-start belongs to nobody");
+        assertFails("chown root n1/.last-start; chown nobody n1; " + SHORT, 2, "runuser -u nobody");
     }
 
     /** 2.0.0 keeps no file of settings, and its note in the lock lacks the last line. */
@@ -148,16 +167,23 @@ class StoredSettingsIT extends ScriptedNode {
         succeed("raftctl tls init pki n1=" + address);
         succeed(start + " --zone stale && " + STOP + "; cp n1/.last-start stale");
         succeed(start + " --tls pki/n1 --history 1h; cat stale >n1/.last-start" + older);
-        assertThat(succeed("unset RAFTD_JAVA_OPTS; raftd restart --data n1").err())
-                .contains("the command line of process");
+        succeed("unset RAFTD_JAVA_OPTS; raftd check --data n1 && " + STOP + older + "; " + SHORT);
         assertThat(commandLine()).contains("-Xmx256m", "--tls ").doesNotContain("stale");
 
-        succeed(STOP + "; rm n1/.last-start" + older);
-        assertThat(succeed(SHORT).err()).contains("2.0.0 has stored no Java options");
+        succeed(STOP + "; cat stale >n1/.last-start" + older);
+        assertThat(run("raftctl log rebuild --data-dir n1 --yes").exit()).isEqualTo(6);
+        assertFails(
+                start.replace("n1=", "n2=").replace("--id n1", "--id n2") + " --insecure",
+                66,
+                "belongs to");
+        assertThat(succeed(SHORT).err()).contains("2.0.0 has not stored its Java options");
         assertThat(commandLine()).contains("--tls ", "--history 1h");
 
         succeed(STOP + "; echo 'deny = [\"thief\"]' >n1.toml");
         succeed(start + " --tls pki/n1 --config n1.toml && " + STOP + older);
         assertFails(SHORT, 2, "has not stored the node's deny");
+
+        // The raftctl of 2.0.0 leaves only its process id.
+        assertFails("echo 1 >n1/.raftd; " + SHORT, 2, "does not say how its node was started");
     }
 }

@@ -195,6 +195,10 @@ final class RaftdPage {
                                 + " second process from using the directory, even if one of the"
                                 + " files is deleted.")
                 .item(
+                        Roff.italic("DIR/.last-start"),
+                        "The options and Java options of the node's last start. A command that"
+                                + " names only the directory uses them.")
+                .item(
                         Roff.italic("DIR/identity"),
                         "The cluster id, the node id and the disk id. The disk id tells"
                                 + " data directories apart if they have the same node id.")

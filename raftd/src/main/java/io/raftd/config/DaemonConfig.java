@@ -389,10 +389,10 @@ public record DaemonConfig(
                 .map(Listed::address)
                 .findFirst()
                 .orElse(null);
-        boolean isOwnWord = options.isOn(Setting.AUTOPILOT)
-                && (given != null
-                        || listed == null
-                        || Endpoint.areApart(listed, listen.toString()));
+        boolean autopilot = options.isOn(Setting.AUTOPILOT);
+        boolean isOwnWord = given != null || listed == null
+                ? autopilot || options.isOn(Setting.JOIN_ONLY)
+                : autopilot && Endpoint.areApart(listed, listen.toString());
         if (bootstrap.isEmpty() || isOwnWord) {
             return given == null ? options.get(Setting.LISTEN, DaemonConfig::address) : given;
         }

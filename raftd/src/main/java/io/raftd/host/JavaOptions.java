@@ -3,16 +3,20 @@ package io.raftd.host;
 import io.raftd.config.ExitException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The Java options that a node remembers: those in {@code RAFTD_JAVA_OPTS}, and its heap. */
 final class JavaOptions {
     static final String VARIABLE = "RAFTD_JAVA_OPTS";
+
+    /** These are for all Java programs, so only the heap in them counts as the node's own. */
+    static final List<String> GENERAL =
+            List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
     private static final String MAX_HEAP = "-Xmx";
 
@@ -25,15 +29,21 @@ final class JavaOptions {
 
     private JavaOptions() {}
 
-    /** Returns the options to store for a node with this environment. */
-    static String toStore(Map<String, String> environment) {
-        // These variables are for all Java programs, so only their heap is the node's own.
-        Stream<String> heap = Stream.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")
-                .flatMap(variable -> words(environment.getOrDefault(variable, "")).stream())
-                .filter(option -> name(option).equals(MAX_HEAP));
-        return override(heap.toList(), words(environment.getOrDefault(VARIABLE, ""))).stream()
-                .map(option -> SECRET.matcher(option).find() ? name(option) + WITHHELD : option)
-                .collect(Collectors.joining(" "));
+    /** Returns the variables to store for a node with this environment. */
+    static Map<String, String> toStore(Map<String, String> environment) {
+        Map<String, String> stored = new HashMap<>();
+        for (String variable : GENERAL) {
+            words(environment.getOrDefault(variable, "")).stream()
+                    .filter(option -> name(option).equals(MAX_HEAP))
+                    .forEach(heap -> stored.put(variable, heap));
+        }
+        stored.put(
+                VARIABLE,
+                words(environment.getOrDefault(VARIABLE, "")).stream()
+                        .map(option ->
+                                SECRET.matcher(option).find() ? name(option) + WITHHELD : option)
+                        .collect(Collectors.joining(" ")));
+        return stored;
     }
 
     /**
@@ -41,7 +51,11 @@ final class JavaOptions {
      * secret is not given again.
      */
     static String restore(String stored, String given) {
-        List<String> options = override(words(stored), words(given));
+        Set<String> names =
+                words(given).stream().map(JavaOptions::name).collect(Collectors.toSet());
+        List<String> options = new ArrayList<>(words(stored));
+        options.removeIf(option -> names.contains(name(option)));
+        options.addAll(words(given));
         for (String option : options) {
             if (option.endsWith(WITHHELD)) {
                 throw ExitException.usage(
@@ -50,14 +64,6 @@ final class JavaOptions {
             }
         }
         return String.join(" ", options);
-    }
-
-    private static List<String> override(List<String> older, List<String> newer) {
-        Set<String> names = newer.stream().map(JavaOptions::name).collect(Collectors.toSet());
-        List<String> all = new ArrayList<>(older);
-        all.removeIf(option -> names.contains(name(option)));
-        all.addAll(newer);
-        return all;
     }
 
     /** Returns the same name for options that set the same thing. */

@@ -17,12 +17,14 @@ import org.jspecify.annotations.Nullable;
  * @param options the value of each option by its flag, including {@code --config}
  * @param variables the environment variables that set the node's JVM and log level
  * @param workingDirectory to which the paths in the Java options are relative
+ * @param origin names the note of 2.0.0 that this was made from, or is empty
  * @param tls whether the node had TLS, which its configuration file may have set
  */
 public record LastStart(
         Map<String, String> options,
         Map<String, String> variables,
         Path workingDirectory,
+        String origin,
         boolean tls) {
     static final String CONFIG = "--config";
 
@@ -35,7 +37,13 @@ public record LastStart(
     public static LastStart of(
             Map<Setting, String> flags, @Nullable Path config, SettingValues settings) {
         Path here = Path.of("").toAbsolutePath();
-        return of(flags, config, System.getenv(), here, Protection.of(settings).hasTls());
+        return of(
+                flags,
+                config,
+                System.getenv(),
+                here,
+                "",
+                Protection.of(settings).hasTls());
     }
 
     static LastStart of(
@@ -43,6 +51,7 @@ public record LastStart(
             @Nullable Path config,
             Map<String, String> environment,
             Path workingDirectory,
+            String origin,
             boolean tls) {
         Map<String, String> options = options(flags, workingDirectory);
         options.remove(Setting.ENABLE_FAULT_INJECTION.flag());
@@ -53,8 +62,8 @@ public record LastStart(
         }
         Map<String, String> variables = new HashMap<>(environment);
         variables.keySet().retainAll(VARIABLES);
-        variables.put(JavaOptions.VARIABLE, JavaOptions.toStore(environment));
-        return new LastStart(options, variables, workingDirectory, tls);
+        variables.putAll(JavaOptions.toStore(environment));
+        return new LastStart(options, variables, workingDirectory, origin, tls);
     }
 
     /** Returns the value of each flag, with absolute paths. */

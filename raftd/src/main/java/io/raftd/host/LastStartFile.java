@@ -42,6 +42,7 @@ import org.slf4j.LoggerFactory;
 public record LastStartFile(Path data) {
     private static final String PATH = "path";
     private static final String BIRTH = "path.birth";
+    private static final String ORIGIN = "origin";
     private static final String TLS = "tls";
 
     /** This key is written last, so a file that has it is complete. */
@@ -62,6 +63,7 @@ public record LastStartFile(Path data) {
             Properties stored = new Properties();
             stored.putAll(start.options());
             stored.putAll(start.variables());
+            stored.put(ORIGIN, start.origin());
             stored.put(TLS, String.valueOf(start.tls()));
             stored.put(WORKING_DIRECTORY, start.workingDirectory().toString());
             stored.put(PATH, data.toRealPath().toString());
@@ -70,16 +72,28 @@ public record LastStartFile(Path data) {
                 StringWriter text = new StringWriter();
                 stored.store(
                         text, " How this node was last started. Change it with raftd restart.");
-                Files.deleteIfExists(path());
+                if (Files.isSymbolicLink(path())) {
+                    Files.delete(path());
+                }
                 AtomicFile.replace(path(), text.toString(), "rw-------", true);
                 AtomicFile.fsyncDirectory(data);
             }
         } catch (IOException e) {
+            delete();
             LoggerFactory.getLogger(LastStartFile.class)
                     .warn(
                             "cannot write {}, so the next start needs all options: {}",
                             path(),
                             FileProblem.reason(e));
+        }
+    }
+
+    /** Deletes settings that are out of date. Throws ExitException if they stay. */
+    void delete() {
+        try {
+            Files.deleteIfExists(path());
+        } catch (IOException e) {
+            throw ExitException.usage(DataPathProblem.unusable(data, e));
         }
     }
 
@@ -112,12 +126,16 @@ public record LastStartFile(Path data) {
         for (String key : stored.stringPropertyNames()) {
             if (key.startsWith("--")) {
                 options.put(key, stored.getProperty(key));
-            } else if (key.matches("RAFTD_\\w+")) {
+            } else if (key.matches("RAFTD_\\w+") || JavaOptions.GENERAL.contains(key)) {
                 variables.put(key, stored.getProperty(key));
             }
         }
         return new LastStart(
-                options, variables, Path.of(workingDirectory), !"false".equals(stored.get(TLS)));
+                options,
+                variables,
+                Path.of(workingDirectory),
+                stored.getProperty(ORIGIN, ""),
+                !"false".equals(stored.get(TLS)));
     }
 
     private Properties parse(String text) throws IOException {
@@ -174,10 +192,14 @@ public record LastStartFile(Path data) {
     private void requireOwn(Path file, PosixFileAttributes found) throws IOException {
         String owner = found.owner().getName();
         if (!found.owner().equals(Files.getOwner(Path.of("/proc/self")))) {
-            throw ExitException.usage(
-                    file + " belongs to " + owner + ", so the stored settings are not trusted",
-                    "run this command as its owner: runuser -u " + ShellWord.of(owner)
-                            + " -- raftd ...");
+            String problem =
+                    file + " belongs to " + owner + ", so the stored settings are not trusted";
+            throw file.equals(data)
+                    ? ExitException.usage(
+                            problem,
+                            "run this command as its owner: runuser -u " + ShellWord.of(owner)
+                                    + " -- raftd ...")
+                    : ShortStart.refusal(problem, data);
         }
         if (!Collections.disjoint(found.permissions(), Set.of(GROUP_WRITE, OTHERS_WRITE))) {
             throw ShortStart.refusal(

@@ -38,9 +38,6 @@ public record RunState(
     /** Stands for a line break within the one line that a result has in the lock. */
     private static final String BREAK = "\t";
 
-    /** Ends the note of a node that keeps a {@link LastStartFile}, which 2.0.0 does not. */
-    private static final String REMEMBERS = "\nremembers its start";
-
     /** The {@code count}th reload of the configuration, and what to tell the operator about it. */
     public record Reload(int count, boolean failed, String text) {}
 
@@ -94,10 +91,6 @@ public record RunState(
                 parts.group(9) == null ? null : SettingsInEffect.parse(parts.group(9)));
     }
 
-    static boolean isOfNodeThatRemembers(String note) {
-        return note.contains(REMEMBERS);
-    }
-
     /** Returns the state in a later phase. A phase that has passed changes nothing. */
     public RunState reach(Phase next) {
         return next.compareTo(phase) < 0
@@ -145,6 +138,6 @@ public record RunState(
         return "%-8s %s".formatted(phase, node) + "\n" + directory + " " + objections + " " + loss
                 + "\n" + reload.count + (reload.failed ? " failed " : " reloaded ")
                 + reload.text.replace("\n", BREAK)
-                + "\nsettings " + requireNonNull(settings).line() + REMEMBERS;
+                + "\nsettings " + requireNonNull(settings).line();
     }
 }

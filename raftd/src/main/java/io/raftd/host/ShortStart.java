@@ -6,11 +6,9 @@ import io.raftd.config.Flags;
 import io.raftd.config.Protection;
 import io.raftd.config.Setting;
 import io.raftd.config.SettingValues;
-import io.raftd.config.SettingsInEffect;
 import io.raftd.storage.Identity;
 import io.raftd.storage.file.DirectoryLock;
 import io.raftd.storage.file.DiskFiles;
-import io.raftd.text.Phrases;
 import io.raftd.text.ShellWord;
 import io.raftd.text.TerminalText;
 import java.io.IOException;
@@ -34,14 +32,10 @@ public final class ShortStart {
     private final Path data;
     private final LastStartFile file;
 
-    /** Says where the settings came from. */
-    private String source;
-
     public ShortStart(Flags.Invocation invocation) {
         this.invocation = invocation;
         data = DaemonConfig.data(SettingValues.of(invocation.flags(), Map.of(), null));
         file = new LastStartFile(data);
-        source = file.path().toString();
     }
 
     /** Returns whether the command lacks the settings of a node, but says where they are. */
@@ -66,8 +60,12 @@ public final class ShortStart {
                             .map(word -> " " + ShellWord.of(word))
                             .collect(Collectors.joining());
             String config = last.options().get(LastStart.CONFIG);
-            System.err.println(TerminalText.escape("raftd: using the settings in " + source
+            System.err.println(TerminalText.escape("raftd: using the settings in " + file.path()
                     + (config == null ? "" : " and " + config)));
+            if (!last.variables().containsKey(JavaOptions.VARIABLE)) {
+                System.err.println(
+                        "raftd: warning: 2.0.0 has not stored its Java options or --config");
+            }
             return script;
         } catch (IOException e) {
             throw ExitException.usage(DataPathProblem.unusable(data, e));
@@ -75,48 +73,14 @@ public final class ShortStart {
     }
 
     private LastStart lastStart() throws IOException {
-        String note = file.readOwn(DirectoryLock.HIDDEN);
-        RunState state = RunState.parse(note.substring(note.indexOf('\n') + 1));
-        SettingsInEffect noted =
-                state == null || state.phase() == RunState.Phase.STARTING ? null : state.settings();
-        if (state != null && noted != null && !RunState.isOfNodeThatRemembers(note)) {
-            LastStart last = ofRelease200(state, noted);
-            // The next start replaces the note, even if it fails.
-            file.write(last);
-            return last;
-        }
-        LastStart last = file.read();
+        String lock = file.readOwn(DirectoryLock.HIDDEN);
+        LastStart last = Release200Settings.isOlder(lock)
+                ? Release200Settings.adopt(file, lock)
+                : file.read();
         if (last == null) {
-            throw Files.exists(data.resolve(Identity.FILE))
-                    ? refusal(data + " does not say how its node was started", data)
-                    : empty("--id ID --listen HOST:PORT ");
+            throw unknown(data);
         }
         return last;
-    }
-
-    /** 2.0.0 notes the values of its settings in its lock. Only its process knows the rest. */
-    private LastStart ofRelease200(RunState state, SettingsInEffect noted) throws IOException {
-        if (!state.directory().equals(RunState.nameOf(data.toRealPath()))) {
-            throw copied(data);
-        }
-        boolean tls = noted.protection().hasTls();
-        DirectoryHolder holder = DirectoryHolder.of(data);
-        NodeCommandLine node = holder == null ? null : holder.commandLine();
-        Path directory = node == null ? null : node.process().workingDirectory().orElse(null);
-        if (node != null && directory != null) {
-            source = "the command line of " + node.process();
-            return LastStart.of(
-                    node.flags(), node.config(), node.process().environment(), directory, tls);
-        }
-        List<String> lost = noted.beyondFlags();
-        if (!lost.isEmpty()) {
-            throw ExitException.usage(
-                    "raftd 2.0.0 has not stored the node's " + Phrases.and(lost),
-                    "start it once with its --config FILE and its other options");
-        }
-        source = data.resolve(DirectoryLock.HIDDEN)
-                + ", where 2.0.0 has stored no Java options and no --config";
-        return LastStart.of(noted.flags(), null, Map.of(), data, tls);
     }
 
     private List<String> arguments(LastStart last) throws IOException {
@@ -133,8 +97,11 @@ public final class ShortStart {
         options.putAll(LastStart.options(invocation.flags(), Path.of("").toAbsolutePath()));
         options.put(Setting.JOIN_ONLY.flag(), "true");
         // The list also gives the node's own address, which is outdated once the node has moved.
+        String listen = invocation.flags().get(Setting.LISTEN);
         String list = options.get(Setting.BOOTSTRAP.flag());
-        if (list != null && (changes(last, Setting.LISTEN) || changes(last, Setting.ADVERTISE))) {
+        if (list != null
+                && listen != null
+                && !listen.equals(last.options().get(Setting.LISTEN.flag()))) {
             options.remove(Setting.BOOTSTRAP.flag());
             options.putIfAbsent(Setting.JOIN.flag(), list.replaceAll("[^,]*=", ""));
         }
@@ -153,11 +120,6 @@ public final class ShortStart {
         return arguments;
     }
 
-    private boolean changes(LastStart last, Setting setting) {
-        String given = invocation.flags().get(setting);
-        return given != null && !given.equals(last.options().get(setting.flag()));
-    }
-
     /** Only a member, or a node that was meant to join, has a use for the stored settings. */
     private void requireCluster(String id, SettingValues settings) throws IOException {
         if (invocation.flags().containsKey(Setting.JOIN)) {
@@ -168,7 +130,10 @@ public final class ShortStart {
             identity = Files.exists(data.resolve(Identity.FILE)) ? Identity.read(files) : null;
         }
         if (identity == null) {
-            throw empty("");
+            throw ExitException.usage(
+                    data + " holds no node's data",
+                    "to join a cluster: raftd start --data " + ShellWord.of(data)
+                            + " --join HOST:PORT");
         }
         boolean staysUp =
                 invocation.verb() != Flags.Verb.RESTART && DirectoryHolder.of(data) != null;
@@ -183,26 +148,31 @@ public final class ShortStart {
     private String environment(LastStart last) {
         Map<String, String> variables = new TreeMap<>(last.variables());
         variables.keySet().removeAll(System.getenv().keySet());
-        String given = System.getenv().getOrDefault(JavaOptions.VARIABLE, "");
-        String stored = last.variables().getOrDefault(JavaOptions.VARIABLE, "");
-        variables.put(JavaOptions.VARIABLE, JavaOptions.restore(stored, given));
+        variables.put(
+                JavaOptions.VARIABLE,
+                JavaOptions.restore(
+                        last.variables().getOrDefault(JavaOptions.VARIABLE, ""),
+                        System.getenv().getOrDefault(JavaOptions.VARIABLE, "")));
         StringBuilder script = new StringBuilder();
-        variables.forEach((name, value) ->
-                script.append("export " + name + "=" + ShellWord.of(value) + "\n"));
-        // Java options can have relative paths, which mean what they meant to their author.
-        if (given.isBlank()) {
-            script.append("cd " + ShellWord.of(last.workingDirectory()) + " 2>/dev/null || cd "
-                    + ShellWord.of(data) + "\n");
-        }
-        return script.toString();
+        variables.forEach((name, value) -> {
+            // The launcher hides the general ones from this JVM. Their last option wins.
+            String given = JavaOptions.GENERAL.contains(name) ? "\" ${" + name + "-}\"" : "";
+            script.append("export " + name + "=" + ShellWord.of(value) + given + "\n");
+        });
+        // Java options can have relative paths.
+        return script + "cd " + ShellWord.of(last.workingDirectory()) + " 2>/dev/null || cd "
+                + ShellWord.of(data) + "\n";
     }
 
-    private ExitException empty(String lacking) {
+    static ExitException unknown(Path data) {
+        if (Files.exists(data.resolve(Identity.FILE))) {
+            return refusal(data + " does not say how its node was started", data);
+        }
         return ExitException.usage(
-                data + " holds no node's data",
-                "to join a cluster: raftd start " + lacking + "--data " + ShellWord.of(data)
-                        + " --join HOST:PORT",
-                "to create a cluster: raftd --help");
+                "--id is missing, and " + data + " holds no node's data",
+                "to join a cluster: raftd start --id ID --listen HOST:PORT --data "
+                        + ShellWord.of(data) + " --join HOST:PORT",
+                "to create one, pass --bootstrap ID=HOST:PORT,... instead of --join");
     }
 
     static ExitException copied(Path data) {

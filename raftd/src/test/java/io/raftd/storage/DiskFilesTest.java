@@ -61,7 +61,7 @@ class DiskFilesTest {
     private final List<Long> fsyncs = new ArrayList<>();
 
     private DiskFiles open(Path directory) throws IOException {
-        return DiskFiles.open(directory, fsyncs::add);
+        return DiskFiles.openForNode(directory, fsyncs::add);
     }
 
     private static ByteBuffer bytes(String text) {

@@ -8,7 +8,6 @@ import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.offline.RestoredCluster;
 import io.raftd.storage.snapshot.SnapshotHeader;
 import io.raftd.text.Phrases;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -80,6 +79,8 @@ public record NewCluster(String id, String disk) {
             try (DiskFiles files = DiskFiles.open(directory, nanos -> {})) {
                 checkEmpty(directory, files);
                 try {
+                    // The settings of an earlier node may have another id or address.
+                    Files.deleteIfExists(directory.resolve(DirectoryLayout.LAST_START));
                     NewCluster created = write(source, bump, files, node, address);
                     Directories.giveToOwner(directory);
                     return created;

@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  * Locks a data directory against other processes.
  *
  * <p>People who see a lock error tend to delete the file named {@code lock}, and a lock on a
- * deleted file protects nothing. This class therefore locks a second, hidden file as well. Both
- * files contain the id of the process that holds the exclusive lock. The hidden one may have a note
- * of that process in further lines.
+ * deleted file protects nothing. This class therefore locks a second, hidden file as well. The
+ * visible file contains the id of the last process that took the exclusive lock. The hidden one has
+ * the id of the last node, and a note of that node in further lines.
  */
 public final class DirectoryLock implements Closeable {
     public static final String FILE = "lock";
@@ -46,6 +46,9 @@ public final class DirectoryLock implements Closeable {
 
     /** A process that shares a lock on this byte wants the holder to stop only if that is safe. */
     public static final long SAFE_STOP_BYTE = LOCKED_BYTES + 1;
+
+    /** Ends the note of a node that stores its settings, which 2.0.0 does not. */
+    public static final String REMEMBERS = "\nremembers its start\n";
 
     private static final int MAX_BYTES = 64 << 10;
     private static final Pattern CONTENT = Pattern.compile("(\\d{1,9})\n?(.*)", Pattern.DOTALL);
@@ -83,7 +86,13 @@ public final class DirectoryLock implements Closeable {
 
     /** Replaces the note of an exclusive lock. */
     void note(String lines) throws IOException {
-        held.get(1).write(UTF_8.encode(ProcessHandle.current().pid() + "\n" + lines + "\n"), 0);
+        String text = ProcessHandle.current().pid() + "\n" + lines + REMEMBERS;
+        held.get(1).write(UTF_8.encode(text), 0);
+    }
+
+    /** Makes the note durable. */
+    void fsyncNote() throws IOException {
+        held.get(1).force(false);
     }
 
     /** Returns whether another process has locked {@link #SAFE_STOP_BYTE}. */
@@ -105,9 +114,12 @@ public final class DirectoryLock implements Closeable {
         }
     }
 
-    /** Locks the directory exclusively. Throws StorageFailure if another process has locked it. */
+    /**
+     * Locks the directory exclusively. Only a node discards the note of the last one. Throws
+     * StorageFailure if another process has the lock.
+     */
     @SuppressWarnings("StreamResourceLeak") // The lock closes the directory.
-    public static DirectoryLock exclusive(Path root) throws IOException {
+    public static DirectoryLock exclusive(Path root, boolean forNode) throws IOException {
         DirectoryLock lock = new DirectoryLock();
         try {
             for (String name : List.of(FILE, HIDDEN)) {
@@ -116,17 +128,22 @@ public final class DirectoryLock implements Closeable {
                 lock.hold(root, channel, false);
             }
             lock.directory = Files.newDirectoryStream(root);
-            for (FileChannel channel : lock.held) {
-                // A blank keeps the file's block, which a full disk might not give back.
-                channel.write(UTF_8.encode(" "), 0);
-                channel.truncate(1);
-                channel.write(UTF_8.encode(Long.toString(ProcessHandle.current().pid())), 0);
+            String pid = Long.toString(ProcessHandle.current().pid());
+            replace(lock.held.get(0), pid);
+            if (forNode) {
+                replace(lock.held.get(1), pid + REMEMBERS);
             }
             return lock;
         } catch (IOException | RuntimeException e) {
             lock.close();
             throw e;
         }
+    }
+
+    /** Writing before truncating keeps the file's block, which a full disk might not give back. */
+    private static void replace(FileChannel channel, String text) throws IOException {
+        channel.write(UTF_8.encode(text + "\n"), 0);
+        channel.truncate(text.length());
     }
 
     /**

@@ -121,12 +121,24 @@ public final class DiskFiles implements DataFiles {
      */
     public static DiskFiles open(Path directory, LongConsumer fsynced) throws IOException {
         createDirectories(directory.toAbsolutePath(), OwnerOnly.DIRECTORY);
-        return open(directory, false, fsynced);
+        return open(directory, Use.TOOL, fsynced);
+    }
+
+    /** Works like {@link #open}, for the process that will run the node. */
+    public static DiskFiles openForNode(Path directory, LongConsumer fsynced) throws IOException {
+        createDirectories(directory.toAbsolutePath(), OwnerOnly.DIRECTORY);
+        return open(directory, Use.NODE, fsynced);
+    }
+
+    private enum Use {
+        READER,
+        TOOL,
+        NODE
     }
 
     /** Opens the existing directory of a stopped node read-only. Creates and changes nothing. */
     public static DiskFiles openToRead(Path directory) throws IOException {
-        return open(directory, true, _ -> {});
+        return open(directory, Use.READER, _ -> {});
     }
 
     /**
@@ -138,7 +150,7 @@ public final class DiskFiles implements DataFiles {
         return new DiskFiles(root, new Volumes(root), true, true, null, _ -> {});
     }
 
-    private static DiskFiles open(Path directory, boolean readOnly, LongConsumer fsynced)
+    private static DiskFiles open(Path directory, Use use, LongConsumer fsynced)
             throws IOException {
         Path root = directory.toRealPath();
         if (!HELD.add(root)) {
@@ -146,8 +158,10 @@ public final class DiskFiles implements DataFiles {
         }
         try {
             Volumes volumes = new Volumes(root);
-            DirectoryLock lock =
-                    readOnly ? DirectoryLock.shared(root) : DirectoryLock.exclusive(root);
+            boolean readOnly = use == Use.READER;
+            DirectoryLock lock = readOnly
+                    ? DirectoryLock.shared(root)
+                    : DirectoryLock.exclusive(root, use == Use.NODE);
             return new DiskFiles(root, volumes, readOnly, false, lock, fsynced);
         } catch (IOException | RuntimeException e) {
             HELD.remove(root);
@@ -157,12 +171,16 @@ public final class DiskFiles implements DataFiles {
 
     /**
      * Leaves a note for the processes that find the directory locked. The lock then lasts until
-     * this process ends, so that a successor finds its other files and its ports free too. Any
-     * thread may call this.
+     * this process ends, so that a successor finds its other files and its ports free too. The
+     * first note is durable. Any thread may call this.
      */
     public void note(String lines) throws IOException {
+        boolean first = !noted;
         noted = true;
         Objects.requireNonNull(lock).note(lines);
+        if (first) {
+            lock.fsyncNote();
+        }
     }
 
     /** See {@link DirectoryLock#SAFE_STOP_BYTE}. Any thread may call this. */
