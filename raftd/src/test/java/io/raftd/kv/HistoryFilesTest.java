@@ -242,6 +242,21 @@ class HistoryFilesTest extends HistoryModel {
         assertThat(costOfReading(10).excessive()).isFalse();
     }
 
+    @Test
+    void oldValueOfAKeyThatChangedOnceTakesAboutOneRead() {
+        start(true);
+        int count = 300;
+        for (int i = 0; i < 2 * count; i++) {
+            put("k" + i * 7 % count, 1000);
+        }
+        node.finishJobs();
+        long before = node.disk.reads();
+        try (KeyView view = node.store.reader().keys(revision - count)) {
+            assertThat(node.items(view).orElseThrow()).hasSize(count);
+        }
+        assertThat(node.disk.reads() - before).isBetween(count / 2L, count * 3L / 2);
+    }
+
     private QueryResult.Cost costOfReading(long at) {
         return (QueryResult.Cost)
                 node.store.query(new Query.Cost(unconditional(new TransactionOp.Range(

@@ -15,10 +15,12 @@ import org.jspecify.annotations.Nullable;
  * Finds the values that some keys had at a past revision, called "the revision" below. The answer
  * for a key is the old value in its first change after the revision.
  *
- * <p>The search follows each key's chain backwards. A key that is written often has a long chain,
- * but then the wanted change usually comes soon after the revision. So for a long chain, the search
- * also reads forwards from the revision, and uses whichever direction finds the change first. Only
- * one thread at a time may use a search.
+ * <p>The search follows each key's chain backwards. Most chains are short, and their value is taken
+ * right after the last step, when the change is still in the reader's buffer. A key that is written
+ * often has a long chain, but then the wanted change usually comes soon after the revision. So at
+ * the first long chain, the search follows all chains together, also reads forwards from the
+ * revision, and uses whichever direction finds a change first. Only one thread at a time may use a
+ * search.
  */
 final class ChainSearch {
     /**
@@ -113,7 +115,6 @@ final class ChainSearch {
         Wanted added = new Wanted(wanted.size(), key, newest);
         wanted.add(added);
         byKey.put(ByteBuffer.wrap(key), added);
-        chains.add(added);
         keyBytes += KEY_BYTES + key.length;
         return added;
     }
@@ -128,14 +129,17 @@ final class ChainSearch {
     }
 
     /**
-     * Continues the search for all added keys, and then loads the answer for {@code needed}. If the
-     * budget runs out first, {@code needed.loaded} stays false, and the caller must call again.
+     * Continues the search, and then loads the answer for {@code needed}. If the budget runs out
+     * first, {@code needed.loaded} stays false, and the caller must call again.
      *
      * <p>It also loads the answers for the keys that were added after {@code needed}, up to
      * {@link #maxValueBytes}, and releases all other answers.
      */
     void run(Wanted needed, ChangeSource sequential, ChangeSource scattered, WorkBudget budget)
             throws UnreadableChange {
+        if (chains.isEmpty() && !followShortChain(needed, scattered, budget)) {
+            wanted.stream().filter(key -> !key.found).forEach(chains::add);
+        }
         while (!chains.isEmpty()) {
             Wanted key = chains.remove();
             if (!key.found) {
@@ -155,10 +159,21 @@ final class ChainSearch {
         }
         valueBytes = 0;
         for (Wanted key : wanted) {
-            key.loaded = key.number >= needed.number && valueBytes <= maxValueBytes;
+            key.loaded = key.number >= needed.number
+                    && valueBytes <= maxValueBytes
+                    && followShortChain(key, scattered, budget);
             key.cell = key.loaded ? scattered.at(key.first).completed(scattered).before() : null;
             valueBytes += key.cell == null ? 0 : key.cell.value().length();
         }
+    }
+
+    /** Returns whether the key's change is found within the steps of a short chain. */
+    private boolean followShortChain(Wanted key, ChangeSource source, WorkBudget budget)
+            throws UnreadableChange {
+        for (; !key.found && key.steps < SHORT_CHAIN; key.steps++) {
+            stepBack(key, source, budget);
+        }
+        return key.found;
     }
 
     private void stepBack(Wanted key, ChangeSource source, WorkBudget budget)

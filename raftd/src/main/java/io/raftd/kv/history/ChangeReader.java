@@ -2,7 +2,6 @@ package io.raftd.kv.history;
 
 import io.raftd.files.FileProblem;
 import io.raftd.node.port.HistoryFiles;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -18,11 +17,17 @@ final class ChangeReader implements ChangeSource {
     /** How many bytes to read at once if the caller wants changes that lie far apart. */
     static final int SCATTERED = 1 << 10;
 
+    /** A change up to this size lets the next read grow, since neighbours tend to be alike. */
+    private static final int MAX_GUESS = 16 << 10;
+
     private final HistoryFiles.Input input;
     private final List<List<RecordedChange>> inHeap;
     private final int windowBytes;
     private ByteBuffer window = ByteBuffer.allocate(0);
     private long windowStart;
+
+    /** How long the next change is likely to be at most. */
+    private int guess;
 
     /**
      * Creates a reader of the files.
@@ -79,7 +84,9 @@ final class ChangeReader implements ChangeSource {
 
     private RecordedChange decode(long position, int frame, boolean backwards)
             throws UnreadableChange {
-        ByteBuffer bytes = bytes(position, ChangeFormat.length(frame), backwards);
+        int length = ChangeFormat.length(frame);
+        ByteBuffer bytes = bytes(position, length, backwards);
+        guess = length > MAX_GUESS ? 0 : length + length / 16;
         if (bytes.getInt(bytes.position()) == 0) {
             // The change's first bytes are zeros, although its last bytes are in the file. That is
             // no sign of damage, so report the change as absent. A leader sends only the newest
@@ -95,7 +102,7 @@ final class ChangeReader implements ChangeSource {
     }
 
     private ByteBuffer bytes(long position, int length, boolean backwards) throws UnreadableChange {
-        int size = Math.max(length, windowBytes);
+        int size = Math.max(length, Math.max(windowBytes, guess));
         if (backwards && !has(position, length)) {
             fill(position + length - size, size);
         }
