@@ -1,7 +1,5 @@
 package io.raftd.files;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -9,6 +7,9 @@ import java.util.HexFormat;
 /** Computes a SHA-256 digest incrementally. */
 public final class Sha256 {
     public static final int BYTES = 32;
+
+    /** The JVM uses its fastest code only after many calls, which small slices reach sooner. */
+    private static final int SLICE_BYTES = 8 << 10;
 
     private final MessageDigest digest;
 
@@ -20,18 +21,10 @@ public final class Sha256 {
         }
     }
 
-    /** Reads a stream to its end, and returns its digest in hexadecimal. */
-    public static String hexOf(InputStream in) throws IOException {
-        Sha256 sha = new Sha256();
-        byte[] buffer = new byte[128 << 10];
-        for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
-            sha.update(buffer, 0, length);
-        }
-        return sha.hex();
-    }
-
     public void update(byte[] b, int offset, int length) {
-        digest.update(b, offset, length);
+        for (int done = 0; done < length; done += SLICE_BYTES) {
+            digest.update(b, offset + done, Math.min(SLICE_BYTES, length - done));
+        }
     }
 
     /** Returns the digest of the bytes added so far. More bytes may be added afterwards. */

@@ -34,6 +34,7 @@ import io.raftd.storage.log.CommitHint;
 import io.raftd.storage.log.FsyncMark;
 import io.raftd.storage.log.LogUsage;
 import io.raftd.storage.log.SegmentedLog;
+import io.raftd.storage.snapshot.SnapshotChecksums;
 import io.raftd.storage.snapshot.SnapshotDirectory;
 import io.raftd.storage.snapshot.SnapshotScan;
 import java.util.ArrayList;
@@ -180,6 +181,7 @@ public final class DataDirectory implements Storage, StorageRepair, StorageSpace
         recovery.removeUnfinishedSnapshots();
         Snapshot snapshot;
         StateMachine state = null;
+        SnapshotChecksums unnoted = null;
         if (identity.rebuilding() && cluster != null) {
             snapshot = LogReplacement.newestIntact(disk, cluster, notes);
         } else {
@@ -187,6 +189,7 @@ public final class DataDirectory implements Storage, StorageRepair, StorageSpace
                     new SnapshotScan(disk, cluster).newest(cluster == null ? null : reader);
             snapshot = newest == null ? null : newest.snapshot();
             state = newest == null ? null : newest.state();
+            unnoted = newest == null ? null : newest.unnoted();
         }
         directory.releaseSnapshots();
         if (snapshot == null) {
@@ -199,6 +202,9 @@ public final class DataDirectory implements Storage, StorageRepair, StorageSpace
         } else {
             directory.snapshots.setCluster(cluster, snapshot);
             summary = directory.adopt(recovery.recover(cluster, snapshot));
+        }
+        if (unnoted != null) {
+            directory.snapshots.note(unnoted);
         }
         HardState hardState =
                 directory.hardState == null ? HardState.NONE : directory.hardState.state();

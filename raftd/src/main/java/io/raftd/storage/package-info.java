@@ -37,6 +37,7 @@
  *   .rights-revision                how recent the users and roles must be before they count
  *   .log-rewritten                  empty; a repair of lost files may have left a gap or an
  *                                   overlap
+ *   .snapshot-digest                the checksums of the newest snapshot; it may be deleted
  *   .ballast                        zeros that hold space for the log; it may be deleted
  *   identity                        the directory's format, node id, disk id, cluster id and parent
  *                                   cluster; whether the replica is removed or rebuilding
@@ -166,8 +167,15 @@
  * says where to resume, and the digest verifies the result.
  *
  * <p>The state is streamed in checksummed blocks. Its only full copy in memory is the state machine
- * itself. Opening a directory verifies the whole newest snapshot before changing anything, and
- * loads the state only afterwards. Older snapshots are not read and are never used as a fallback.
+ * itself. Opening a directory verifies the newest snapshot and loads its state in one pass, before
+ * it changes the log. If that snapshot is damaged,
+ * {@link io.raftd.storage.archive.SnapshotFallback} looks for an older one from which intact
+ * segments lead to the same entry.
+ *
+ * <p>A node computes a snapshot's SHA-256 when it writes or receives the file, and notes the result
+ * in {@code .snapshot-digest}. If the file still has the noted size and trailer, a later load does
+ * not hash it. The load checks the CRC of every block, and that their chain ends at the noted
+ * value. Without a valid note for that very file, the load hashes it. An inspection always does.
  *
  * <h2>Compaction and log reset</h2>
  *

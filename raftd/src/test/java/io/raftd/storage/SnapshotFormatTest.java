@@ -233,8 +233,10 @@ class SnapshotFormatTest {
         byte[] padding = SectorPadding.append(sha, length);
         byte[] padded = Arrays.copyOf(SMALL.bytes(), length + padding.length);
         System.arraycopy(padding, 0, padded, length, padding.length);
-        assertThat(new SnapshotReader(new ByteArrayInputStream(padded)).end().digest())
-                .isEqualTo(sha.hex());
+        SnapshotReader first = new SnapshotReader(new ByteArrayInputStream(padded));
+        assertThat(first.end().digest()).isEqualTo(sha.hex());
+        assertThat(new SnapshotReader(new ByteArrayInputStream(padded), first.checksums()).end())
+                .isEqualTo(first.end());
         assertThat(damage(Arrays.copyOf(padded, padded.length + 1))).hasMessageContaining("extra");
         padded[padded.length - 1] ^= 1;
         assertThat(damage(padded)).hasMessageContaining("extra");

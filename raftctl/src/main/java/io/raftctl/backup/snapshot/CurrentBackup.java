@@ -12,17 +12,19 @@ import io.raftctl.storage.files.SnapshotFile.Contents;
 import io.raftctl.storage.remote.NodeAttempts;
 import io.raftctl.storage.remote.RemoteSnapshots;
 import io.raftd.files.AtomicFile;
-import io.raftd.files.Sha256;
 import io.raftd.files.WriteBehind;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.SnapshotInfo;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /** Has a node take a snapshot and downloads it. If that node fails or stalls, tries the next. */
@@ -109,12 +111,20 @@ final class CurrentBackup {
         try (AtomicFile file = AtomicFile.create(target, errors);
                 BackupStream packed = new BackupStream(file.stream(), compress);
                 WriteBehind out = new WriteBehind(packed)) {
-            Contents contents = download(snapshots, taken, out::write);
+            CRC32C received = new CRC32C();
+            Contents contents = download(snapshots, taken, bytes -> {
+                received.update(bytes);
+                out.write(bytes);
+            });
             out.flush();
             packed.finish();
-            // The download was parsed already, so equal bytes are enough.
+            // The download was parsed and hashed already, so equal bytes are enough.
             readBack(globals, file, target, contents.fileBytes(), in -> {
-                requireSame(Sha256.hexOf(in), contents.checksum());
+                CRC32C stored = new CRC32C();
+                long bytes = in.transferTo(
+                        new CheckedOutputStream(OutputStream.nullOutputStream(), stored));
+                requireSame(
+                        bytes == contents.fileBytes() && stored.getValue() == received.getValue());
                 return contents;
             });
             return BackupFile.publish(globals, file, target, contents);
@@ -128,13 +138,13 @@ final class CurrentBackup {
             Globals globals, AtomicFile file, Path target, long bytes, String checksum) {
         return readBack(globals, file, target, bytes, in -> {
             Contents stored = SnapshotFile.read(target.toString(), in);
-            requireSame(stored.checksum(), checksum);
+            requireSame(stored.checksum().equals(checksum));
             return stored;
         });
     }
 
-    private static void requireSame(String checksum, String expected) {
-        if (!checksum.equals(expected)) {
+    private static void requireSame(boolean same) {
+        if (!same) {
             throw new DamageException("its content has changed", List.of());
         }
     }

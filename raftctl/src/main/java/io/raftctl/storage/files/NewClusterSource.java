@@ -6,7 +6,6 @@ import io.raftd.kv.NewClusterState;
 import io.raftd.storage.snapshot.DamagedSnapshotException;
 import io.raftd.storage.snapshot.SnapshotHeader;
 import io.raftd.storage.snapshot.SnapshotReader;
-
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -61,11 +60,9 @@ public final class NewClusterSource {
      */
     void writeState(long bump, OutputStream out) throws IOException {
         try {
-            SnapshotReader again = new SnapshotReader(file.rewind());
+            SnapshotReader again = new SnapshotReader(file.rewind(), verified.checksums());
             state.write(verified.summary(), again.state(), bump, out);
-            if (!again.end().digest().equals(contents.checksum())) {
-                throw file.modified();
-            }
+            again.end();
         } catch (DamagedSnapshotException | EOFException e) {
             DamageException modified = file.modified();
             modified.initCause(e);

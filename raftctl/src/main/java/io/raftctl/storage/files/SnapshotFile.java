@@ -17,6 +17,7 @@ import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.snapshot.DamagedSnapshotException;
+import io.raftd.storage.snapshot.SnapshotChecksums;
 import io.raftd.storage.snapshot.SnapshotHeader;
 import io.raftd.storage.snapshot.SnapshotReader;
 import io.raftd.text.Step;
@@ -309,6 +310,11 @@ public final class SnapshotFile {
 
     SnapshotHeader header() {
         return reader.header();
+    }
+
+    /** Call this after {@link #end}. */
+    SnapshotChecksums checksums() {
+        return reader.checksums();
     }
 
     /** Returns the summary of the state. Call this after {@link #end}. */

@@ -11,10 +11,11 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.SnapshotInfo;
+import io.raftd.storage.SnapshotDamage;
 import java.io.File;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how {@code raftctl snapshot save} reads a snapshot that its node is still writing. */
@@ -148,15 +150,15 @@ class EarlyDownloadTest {
         assertFails("300ms", "no progress for 300 ms: n2 is writing a snapshot");
     }
 
-    @Test
-    void fileThatChangesOnTheDiskIsNotPublished() {
+    @ParameterizedTest
+    @EnumSource(names = {"FLIPPED_BIT", "SWAPPED_BLOCKS", "CUT_AFTER_A_BLOCK"})
+    void fileThatChangesOnTheDiskIsNotPublished(SnapshotDamage damage) {
         answer(UNFINISHED, 0, MIB);
         reads.add(() -> {
             File written = Objects.requireNonNull(dir.toFile().listFiles())[0];
-            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> written.length() > 1000);
-            try (RandomAccessFile file = new RandomAccessFile(written, "rw")) {
-                file.seek(999);
-                file.write(SAMPLE.bytes()[999] ^ 1);
+            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> written.length() == MIB);
+            try {
+                Files.write(written.toPath(), damage.of(Arrays.copyOf(SAMPLE.bytes(), MIB)));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

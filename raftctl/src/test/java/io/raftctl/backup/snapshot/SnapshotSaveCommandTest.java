@@ -12,6 +12,7 @@ import io.raftctl.storage.files.SampleSnapshot;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
+import io.raftd.storage.SnapshotDamage;
 import io.raftd.storage.snapshot.SnapshotReader;
 import io.raftd.storage.snapshot.SnapshotWriter;
 import io.raftd.text.Phrases;
@@ -32,6 +33,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests {@code raftctl snapshot save} against a fake cluster. */
 class SnapshotSaveCommandTest {
@@ -329,6 +332,16 @@ class SnapshotSaveCommandTest {
         Result foreign = saveOf(bytes -> Arrays.fill(bytes, (byte) 'x'));
         assertThat(foreign.exit()).isEqualTo(9);
         assertThat(foreign.err()).contains("not a snapshot");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void damagedDownloadIsNotSaved(SnapshotDamage damage) {
+        byte[] bytes = damage.of(SAMPLE.bytes());
+        snapshots.replace(new SampleSnapshot(
+                SAMPLE.info().toBuilder().setBytes(bytes.length).build(), bytes));
+        assertThat(save().exit()).isEqualTo(9);
+        assertNothingIsLeft();
     }
 
     private interface Corruption {

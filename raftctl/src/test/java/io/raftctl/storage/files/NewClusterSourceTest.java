@@ -3,15 +3,19 @@ package io.raftctl.storage.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.raftd.storage.SnapshotDamage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class NewClusterSourceTest {
     @TempDir
@@ -25,12 +29,14 @@ class NewClusterSourceTest {
     @Test
     void fileThatChangesAfterItsVerificationCreatesNoCluster() throws IOException {
         byte[] verified = snapshot(60);
-        byte[] flipped = verified.clone();
-        flipped[flipped.length / 2] ^= 1;
-        byte[] cut = Arrays.copyOf(verified, verified.length - 1);
+        List<byte[]> changes = new ArrayList<>(List.of(snapshot(30), snapshot(61)));
+        changes.add(Arrays.copyOf(verified, verified.length + 1));
+        for (SnapshotDamage damage : SnapshotDamage.values()) {
+            changes.add(damage.of(verified));
+        }
         Path path = dir.resolve("backup.snap");
         Path data = dir.resolve("data");
-        for (byte[] changed : List.of(flipped, cut, snapshot(30), snapshot(61))) {
+        for (byte[] changed : changes) {
             Files.write(path, verified);
             try (RewindableFile file =
                     RewindableFile.open(new InputFile(path, InputStream.nullInputStream()), dir)) {
@@ -41,6 +47,17 @@ class NewClusterSourceTest {
                         .hasMessageContaining("changed during the restore");
             }
             assertThat(data).doesNotExist();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void damagedFileIsNoSource(SnapshotDamage damage) throws IOException {
+        Path path = Files.write(dir.resolve("backup.snap"), damage.of(snapshot(60)));
+        try (RewindableFile file =
+                RewindableFile.open(new InputFile(path, InputStream.nullInputStream()), dir)) {
+            assertThatThrownBy(() -> new NewClusterSource(file, 0))
+                    .hasMessageEndingWith("is damaged");
         }
     }
 }

@@ -17,16 +17,21 @@ public final class ByteWords {
      */
     public static long at(byte[] bytes, int at) {
         if (bytes.length - at >= Long.BYTES) {
-            return (long) LONG.get(bytes, at);
+            return whole(bytes, at);
         }
         int missing = at + Long.BYTES - bytes.length;
         if (missing < Long.BYTES && bytes.length >= Long.BYTES) {
-            return (long) LONG.get(bytes, bytes.length - Long.BYTES) << (Byte.SIZE * missing);
+            return whole(bytes, bytes.length - Long.BYTES) << (Byte.SIZE * missing);
         }
         long word = 0;
         for (int i = at; i < at + Long.BYTES; i++) {
             word = (word << 8) | (i < bytes.length ? bytes[i] & 0xff : 0);
         }
         return word;
+    }
+
+    /** Works like {@link #at}, but all eight bytes must lie within the array. */
+    static long whole(byte[] bytes, int at) {
+        return (long) LONG.get(bytes, at);
     }
 }

@@ -20,17 +20,23 @@ public final class StateHash {
     }
 
     public StateHash add(long word) {
-        long product = (state ^ word) * MULTIPLIER;
-        state = product ^ (product >>> 32);
+        state = mix(state, word);
         return this;
     }
 
     public StateHash add(byte[] bytes) {
-        add(bytes.length);
-        for (int at = 0; at < bytes.length; at += Long.BYTES) {
-            add(ByteWords.at(bytes, at));
+        long hash = mix(state, bytes.length);
+        int whole = bytes.length - bytes.length % Long.BYTES;
+        for (int at = 0; at < whole; at += Long.BYTES) {
+            hash = mix(hash, ByteWords.whole(bytes, at));
         }
+        state = whole < bytes.length ? mix(hash, ByteWords.at(bytes, whole)) : hash;
         return this;
+    }
+
+    private static long mix(long hash, long word) {
+        long product = (hash ^ word) * MULTIPLIER;
+        return product ^ (product >>> 32);
     }
 
     /**

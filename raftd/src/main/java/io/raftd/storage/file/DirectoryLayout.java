@@ -38,6 +38,9 @@ public final class DirectoryLayout {
     public static final String MEMBER_LIMITS = ".member-limits";
     public static final String RIGHTS_REVISION = ".rights-revision";
 
+    /** The checksums of the newest snapshot, without which a start must hash that snapshot. */
+    public static final String SNAPSHOT_DIGEST = ".snapshot-digest";
+
     /** An empty file which says that the keys have been behind TLS. It outlasts a recovery. */
     public static final String HAD_TLS = ".had-tls";
 
@@ -63,6 +66,7 @@ public final class DirectoryLayout {
             LOG_REWRITTEN,
             MEMBER_LIMITS,
             RIGHTS_REVISION,
+            SNAPSHOT_DIGEST,
             // Older releases have left these two, which nothing reads.
             ".member-levels",
             ".state-limited");

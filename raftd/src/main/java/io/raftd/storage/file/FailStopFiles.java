@@ -47,6 +47,11 @@ public final class FailStopFiles implements AutoCloseable {
         void run() throws IOException;
     }
 
+    /** Returns the wrapped files, for a file whose failures do not matter. */
+    public DataFiles unguarded() {
+        return files;
+    }
+
     public boolean hasFailed() {
         return failure != null;
     }

@@ -8,6 +8,7 @@ import io.raftd.storage.file.FileInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -33,9 +34,11 @@ final class ArrivalCheck {
 
     private long position;
     private @Nullable Supplier<StateMachine> state;
+    private @Nullable SnapshotChecksums checksums;
 
-    /** Whether the bytes are those of the snapshot, and their state if that was kept. */
-    private record Parsed(boolean matches, Optional<Supplier<StateMachine>> state) {}
+    /** The checksums are null unless the bytes are those of the snapshot. */
+    private record Parsed(
+            @Nullable SnapshotChecksums checksums, Optional<Supplier<StateMachine>> state) {}
 
     /** See {@link StateMachine#check} for {@code reader} and {@code keeps}. */
     ArrivalCheck(
@@ -53,7 +56,7 @@ final class ArrivalCheck {
         parse = new BackgroundParse<>(bytes -> {
             SnapshotReader in = new SnapshotReader(bytes);
             Optional<Supplier<StateMachine>> kept = in.parse(from -> reader.check(from, keeps));
-            return new Parsed(matches(in), kept);
+            return new Parsed(matches(in) ? in.checksums() : null, kept);
         });
     }
 
@@ -105,10 +108,11 @@ final class ArrivalCheck {
         try {
             boolean unchanged = isUnchanged();
             Parsed result = parse.result();
-            if (!unchanged || !result.matches) {
+            if (!unchanged || result.checksums == null) {
                 return false;
             }
             state = result.state.orElse(null);
+            checksums = result.checksums;
             return true;
         } catch (DamagedSnapshotException | StateTooLarge e) {
             if (isUnchanged() && isWhole()) {
@@ -118,6 +122,11 @@ final class ArrivalCheck {
         } finally {
             meter.end();
         }
+    }
+
+    /** Call this once the file {@link #isLoadable}. */
+    SnapshotChecksums checksums() {
+        return Objects.requireNonNull(checksums);
     }
 
     /** Returns whether the file still has the bytes that were parsed, perhaps minutes ago. */

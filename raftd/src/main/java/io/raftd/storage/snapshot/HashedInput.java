@@ -1,7 +1,6 @@
 package io.raftd.storage.snapshot;
 
 import io.raftd.files.Sha256;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayDeque;
@@ -40,9 +39,11 @@ final class HashedInput {
     private int at;
 
     private int limit;
-    private boolean hashing = true;
+    private boolean hashing;
 
-    HashedInput(InputStream in) {
+    /** Without {@code hashing}, this only buffers. */
+    HashedInput(InputStream in, boolean hashing) {
+        this.hashing = hashing;
         this.in = in;
     }
 

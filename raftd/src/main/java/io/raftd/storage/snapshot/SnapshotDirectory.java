@@ -189,6 +189,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         String temporary = file + TEMP_SUFFIX;
         checkOpen();
         Snapshot written;
+        SnapshotChecksums checksums;
         // A start may still get along with that file, so it stays until the new one has its name.
         String unsound;
         meter.begin(SnapshotStep.WRITING, state.estimatedBytes());
@@ -203,6 +204,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
                 SnapshotWriter out = new SnapshotWriter(to, cluster(), point);
                 state.writeTo(out);
                 written = out.end();
+                checksums = out.checksums();
                 to.flush();
             }
             unsound = last != null && last.equals(damaged) && !maybeSound ? file(last) : null;
@@ -217,7 +219,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             meter.end();
             reservations.snapshotEnded();
         }
-        keep(written);
+        keep(written, checksums);
         damaged = null;
         if (unsound != null && !unsound.equals(file)) {
             DamagedFiles.setAside(files, List.of(unsound));
@@ -289,13 +291,19 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     }
 
     /** Makes the snapshot's name durable, and only then registers the snapshot. */
-    private void keep(Snapshot snapshot) throws IOException {
+    private void keep(Snapshot snapshot, SnapshotChecksums checksums) throws IOException {
         files.fsyncDirectory(DirectoryLayout.SNAPSHOTS);
         if (snapshot.index() >= newestIndex()) {
             newestFile = new NewestFile(snapshot, files.stat(file(snapshot)));
             newest = snapshot;
             reservations.survey().expectIncoming(0);
+            note(checksums);
         }
+    }
+
+    /** Stores the checksums of the newest snapshot, so that the next start need not hash it. */
+    public void note(SnapshotChecksums checksums) {
+        DigestNote.write(files, reservations, checksums);
     }
 
     private void discard(String file, IOException cause) {
@@ -487,7 +495,8 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             throws IOException {
         checkOpen();
         String part = PartFiles.part(snapshot);
-        if (!follow(snapshot, reader, arrival != null && arrival.keeps()).isLoadable()) {
+        ArrivalCheck check = follow(snapshot, reader, arrival != null && arrival.keeps());
+        if (!check.isLoadable()) {
             endCheck();
             files.delete(part);
             return false;
@@ -506,7 +515,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             discard(temporary, e);
             throw e;
         }
-        keep(snapshot);
+        keep(snapshot, check.checksums());
         return true;
     }
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SnapshotReader {
     private final HashedInput in;
+    private final @Nullable SnapshotChecksums known;
     private final SnapshotHeader header;
     private final byte[] block = new byte[SnapshotWriter.BLOCK_HEADER + SnapshotWriter.BLOCK];
     private final State state = new State();
@@ -31,7 +33,9 @@ public final class SnapshotReader {
 
     private int limit;
     private long stateBytes;
-    private boolean ended;
+
+    /** Null until the end of the file has been verified. */
+    private @Nullable SnapshotChecksums checksums;
 
     /**
      * The exception that the state stream threw, or null. It is kept because a parser may catch it
@@ -52,7 +56,18 @@ public final class SnapshotReader {
 
     /** Reads the header of a snapshot. The caller must close {@code in}. */
     public SnapshotReader(InputStream in) throws IOException {
-        this.in = new HashedInput(in);
+        this(in, null);
+    }
+
+    /**
+     * Reads a file again, without hashing it. The chain of CRCs still covers every block, and it
+     * must end as it did before.
+     *
+     * @param known what an earlier pass has found, or null to hash the file
+     */
+    public SnapshotReader(InputStream in, @Nullable SnapshotChecksums known) throws IOException {
+        this.in = new HashedInput(in, known == null);
+        this.known = known;
         this.header = readHeader();
     }
 
@@ -136,7 +151,12 @@ public final class SnapshotReader {
         while (hasMore()) {
             at = limit;
         }
-        return new Snapshot(header.point(), position, in.endHash().hex());
+        return new Snapshot(header.point(), position, checksums().digest());
+    }
+
+    /** Call this after {@link #end}. */
+    public SnapshotChecksums checksums() {
+        return Objects.requireNonNull(checksums);
     }
 
     private SnapshotHeader readHeader() throws IOException {
@@ -168,7 +188,7 @@ public final class SnapshotReader {
 
     private boolean hasMore() throws IOException {
         try {
-            while (at == limit && !ended) {
+            while (at == limit && checksums == null) {
                 nextBlock();
             }
             return at < limit;
@@ -217,7 +237,6 @@ public final class SnapshotReader {
         int sum = trailer.length - Sha256.BYTES;
         int n = Integer.BYTES + fill(trailer, Integer.BYTES, sum - Integer.BYTES);
         Sha256 sha = in.endHash();
-        byte[] actual = sha.soFar();
         n += n < sum ? 0 : fill(trailer, sum, Sha256.BYTES);
         if (n < trailer.length) {
             throw cutOff("trailer of " + trailer.length + " bytes", n);
@@ -227,12 +246,17 @@ public final class SnapshotReader {
             throw damage("the trailer counts " + total + " bytes of state, but the blocks have "
                     + stateBytes);
         }
-        if (!Arrays.equals(trailer, sum, trailer.length, actual, 0, actual.length)) {
+        String stored = HexFormat.of().formatHex(trailer, sum, trailer.length);
+        boolean matches = known == null
+                ? stored.equals(sha.hex())
+                : stored.equals(known.trailerSha()) && chain == known.lastCrc();
+        if (!matches) {
             throw damage("the trailer's SHA-256 does not match the content");
         }
-        sha.update(actual, 0, actual.length);
+        sha.update(trailer, sum, Sha256.BYTES);
         skipPadding(sha);
-        ended = true;
+        checksums =
+                known == null ? new SnapshotChecksums(position, chain, stored, sha.hex()) : known;
     }
 
     /**
@@ -242,7 +266,10 @@ public final class SnapshotReader {
     private void skipPadding(Sha256 sha) throws IOException {
         byte[] rest = new byte[SectorPadding.MAX_BYTES + 1];
         rest = Arrays.copyOf(rest, in.read(rest, 0, rest.length));
-        if (rest.length > 0 && !Arrays.equals(rest, SectorPadding.append(sha, position))) {
+        boolean matches = known == null
+                ? rest.length == 0 || Arrays.equals(rest, SectorPadding.append(sha, position))
+                : position + rest.length == known.bytes();
+        if (!matches) {
             offset = position;
             throw damage("extra bytes follow the end");
         }

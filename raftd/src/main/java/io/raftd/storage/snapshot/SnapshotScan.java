@@ -57,8 +57,15 @@ public final class SnapshotScan {
                 .toList();
     }
 
-    /** A verified snapshot, and its state if that was asked for. */
-    public record Loaded(Snapshot snapshot, @Nullable StateMachine state) {}
+    /**
+     * A verified snapshot, and its state if that was asked for.
+     *
+     * @param unnoted the file's checksums if it had to be hashed, for lack of a {@link DigestNote}
+     */
+    public record Loaded(
+            Snapshot snapshot,
+            @Nullable StateMachine state,
+            @Nullable SnapshotChecksums unnoted) {}
 
     /**
      * Verifies and returns the newest snapshot, or returns null if there is none. If there is a
@@ -147,14 +154,15 @@ public final class SnapshotScan {
 
     private Loaded load(String file, @Nullable StateMachine reader) {
         try {
-            SnapshotReader in = new SnapshotReader(input(file));
+            SnapshotChecksums noted = DigestNote.read(disk.unguarded(), file);
+            SnapshotReader in = new SnapshotReader(input(file), noted);
             Defect defect = misplaced(in.header(), file);
             StateMachine state = defect != null || reader == null ? null : in.load(reader);
             Snapshot snapshot = in.end();
             if (defect != null) {
                 throw defect.failure();
             }
-            return new Loaded(snapshot, state);
+            return new Loaded(snapshot, state, noted == null ? in.checksums() : null);
         } catch (DamagedSnapshotException e) {
             throw damage(file, e).failure();
         } catch (IOException e) {

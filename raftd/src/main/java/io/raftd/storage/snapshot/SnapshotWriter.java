@@ -3,12 +3,14 @@ package io.raftd.storage.snapshot;
 import io.raftd.files.Sha256;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
-
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An output stream that writes a serialized state machine (the "state") as a snapshot file. The
@@ -45,6 +47,7 @@ public final class SnapshotWriter extends OutputStream {
     private int chain;
     private long stateBytes;
     private long bytes;
+    private @Nullable SnapshotChecksums checksums;
 
     /**
      * Starts a snapshot by writing its header.
@@ -120,7 +123,15 @@ public final class SnapshotWriter extends OutputStream {
                 .putLong(4, stateBytes)
                 .array();
         emit(total, total.length);
-        emit(sha.soFar(), Sha256.BYTES);
-        return new Snapshot(point, bytes, sha.hex());
+        byte[] trailerSha = sha.soFar();
+        emit(trailerSha, Sha256.BYTES);
+        checksums = new SnapshotChecksums(
+                bytes, chain, HexFormat.of().formatHex(trailerSha), sha.hex());
+        return new Snapshot(point, bytes, checksums.digest());
+    }
+
+    /** Call this after {@link #end}. */
+    SnapshotChecksums checksums() {
+        return Objects.requireNonNull(checksums);
     }
 }
