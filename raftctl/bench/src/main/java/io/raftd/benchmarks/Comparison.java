@@ -1,9 +1,7 @@
 package io.raftd.benchmarks;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -23,7 +21,6 @@ final class Comparison {
 
     private static final String COLD = "Writes just after the start";
     private static final int FAILOVERS = 3;
-    private static final int COMMANDS = 15;
 
     private final Path directory;
     private final Pace pace;
@@ -47,26 +44,11 @@ final class Comparison {
         for (int round = 0; round < pace.rounds(); round++) {
             for (Subject subject : pace.rotated(subjects, round)) {
                 try (Cluster cluster = new Cluster(subject, directory)) {
-                    measureIdle(subject.name(), cluster);
-                }
-                try (Cluster cluster = new Cluster(subject, directory)) {
                     measure(subject.name(), cluster, pace.rotated(LOADS, round));
                 }
             }
         }
         return List.of(rates, cpu, written, others);
-    }
-
-    /**
-     * This needs its own cluster. Before the loads, it would give some systems time to settle, and
-     * after them, a command would wait for the nodes' snapshots and compilers.
-     */
-    private void measureIdle(String name, Cluster cluster) throws IOException {
-        others.add("Memory of an idle node (MiB)", name, cluster.mostMemoryMib());
-        List<String> read = cluster.verb("kv get key");
-        if (!read.isEmpty()) {
-            others.add("One read from the command line (ms)", name, medianMs(read));
-        }
     }
 
     private void measure(String name, Cluster cluster, List<Workload> loads) throws Exception {
@@ -103,15 +85,5 @@ final class Comparison {
     private void add(String row, String name, ClosedLoop.Rate rate) {
         rates.add(row, name, rate.perSecond());
         cpu.add(row, name, rate.cpuMicros());
-    }
-
-    private static double medianMs(List<String> command) throws IOException {
-        List<Double> times = new ArrayList<>();
-        for (int i = 0; i < COMMANDS; i++) {
-            long start = System.nanoTime();
-            Programs.output(new ProcessBuilder(command));
-            times.add((System.nanoTime() - start) / 1e6);
-        }
-        return Figures.median(times);
     }
 }

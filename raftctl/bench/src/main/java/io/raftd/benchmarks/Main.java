@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         sortOptions = false,
         showDefaultValues = true,
         description = "Measure raftd and other systems on this machine, and print the medians as"
-                + " Markdown tables. With the defaults, this takes up to two hours and 20 GiB.",
+                + " Markdown tables. With the defaults, this takes up to three hours and 20 GiB.",
         footer = {
             "%nExamples:",
             "  raftctl/bench/run /var/tmp",
@@ -29,6 +29,7 @@ import picocli.CommandLine.Parameters;
 public final class Main implements Callable<Integer> {
     private enum Part {
         SYSTEMS,
+        IDLE,
         STEADY,
         VERBS,
         JOBS,
@@ -54,8 +55,8 @@ public final class Main implements Callable<Integer> {
             names = "--parts",
             split = ",",
             paramLabel = "PART",
-            defaultValue = "systems,steady,verbs,jobs,steps,keys",
-            description = "compare systems at full load; idle and at a steady load; time the"
+            defaultValue = "systems,idle,steady,verbs,jobs,steps,keys",
+            description = "compare systems at full load; without load; at a steady load; time the"
                     + " operator's verbs; the operator's jobs, such as a backup; the steps of a"
                     + " write; fill large stores")
     private List<Part> parts;
@@ -104,6 +105,15 @@ public final class Main implements Callable<Integer> {
     @Option(names = "--warmup", paramLabel = "N", description = "seconds of load before that")
     private int warmup = 24;
 
+    @Option(names = "--idle-seconds", paramLabel = "N", description = "how long to be without load")
+    private int idleSeconds = 120;
+
+    @Option(
+            names = "--steady-seconds",
+            paramLabel = "N",
+            description = "how long the steady load lasts")
+    private int steadySeconds = 360;
+
     @Option(names = "--help", usageHelp = true, description = "show this help")
     private boolean help;
 
@@ -117,7 +127,7 @@ public final class Main implements Callable<Integer> {
     public Integer call() throws Exception {
         if (with.contains(Name.ETCD)
                 && !Collections.disjoint(
-                        parts, List.of(Part.SYSTEMS, Part.STEADY, Part.VERBS, Part.JOBS))
+                        parts, List.of(Part.SYSTEMS, Part.IDLE, Part.STEADY, Part.VERBS, Part.JOBS))
                 && !Programs.exists(etcd)) {
             System.err.println("run: cannot find '" + etcd + "'");
             System.err.println(
@@ -141,7 +151,12 @@ public final class Main implements Callable<Integer> {
         for (Part part : parts) {
             List<Figures> tables = switch (part) {
                 case SYSTEMS -> new Comparison(cluster, pace).of(subjects(versions, pki));
-                case STEADY -> List.of(new SteadyState(cluster, pace).of(etcdApis(versions, pki)));
+                case IDLE ->
+                    List.of(new IdleClusters(cluster, pace, Duration.ofSeconds(idleSeconds))
+                            .of(subjects(versions, pki)));
+                case STEADY ->
+                    List.of(new SteadyState(cluster, pace, Duration.ofSeconds(steadySeconds))
+                            .of(etcdApis(versions, pki)));
                 case VERBS -> operatorVerbs(versions, cluster, pace, pki);
                 case JOBS -> jobs(versions, cluster, pace);
                 case STEPS -> List.of(WriteSteps.of(versions.get(0), cluster, pace));

@@ -5,16 +5,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Measures what a cluster with TLS costs under a {@link SteadyLoad}, and when it is idle. */
+/** Measures what a cluster with TLS costs under a {@link SteadyLoad}, and when idle after it. */
 final class SteadyState {
-    /** The warm-up runs at this multiple of the rate, so that it stands for some minutes. */
+    /** The client's warm-up runs at this multiple of the rate. */
     private static final int HASTE = 3;
 
     private final Path directory;
     private final Pace pace;
+    private final Duration loaded;
     private final Figures figures = new Figures("All three nodes");
 
-    SteadyState(Path directory, Pace pace) {
+    /** {@code loaded} is how long each cluster is under load. */
+    SteadyState(Path directory, Pace pace, Duration loaded) {
+        this.loaded = loaded;
         this.directory = directory;
         this.pace = pace;
     }
@@ -24,7 +27,7 @@ final class SteadyState {
         EtcdApi last = subjects.getLast();
         try (Cluster cluster = new Cluster(last, directory);
                 SteadyLoad load = new SteadyLoad(last, cluster)) {
-            load.medianMs(pace.warmup(), HASTE);
+            load.medianMs(pace.warmup().dividedBy(2), HASTE);
         }
         for (int round = 0; round < pace.rounds(); round++) {
             for (EtcdApi subject : pace.rotated(subjects, round)) {
@@ -51,10 +54,17 @@ final class SteadyState {
 
     private void measureLoad(EtcdApi subject, Cluster cluster) throws Exception {
         try (SteadyLoad load = new SteadyLoad(subject, cluster)) {
+            long start = System.nanoTime();
             measure("New", subject.name(), cluster, load, pace.warmup());
-            load.medianMs(pace.warmup(), HASTE);
-            load.medianMs(pace.measured(), 1);
-            measure("Warm", subject.name(), cluster, load, pace.measured().multipliedBy(4));
+            Duration window = pace.measured().multipliedBy(4);
+            for (Duration age : List.of(loaded.dividedBy(3), loaded)) {
+                Duration pause = age.minus(window).minusNanos(System.nanoTime() - start);
+                // A shorter load would look as if it had not been served.
+                if (pause.toSeconds() > 0) {
+                    load.medianMs(pause, 1);
+                }
+                measure("After " + age.toSeconds() + " s", subject.name(), cluster, load, window);
+            }
             load.end();
         }
     }
@@ -69,7 +79,7 @@ final class SteadyState {
         figures.add(phase + ": memory of the largest node (MiB)", name, cluster.mostMemoryMib());
     }
 
-    private static double percent(ClosedLoop.Usage before, ClosedLoop.Usage after, Duration time) {
+    static double percent(ClosedLoop.Usage before, ClosedLoop.Usage after, Duration time) {
         return 100.0 * after.cpuTime().minus(before.cpuTime()).toNanos() / time.toNanos();
     }
 }
