@@ -295,6 +295,9 @@ raftd_flags="$raftd_flags $less_inlining"
 raftd_flags="$raftd_flags -XX:+ExitOnOutOfMemoryError"
 # Return freed native memory, mostly the JIT compilers', to the system once a second.
 raftd_flags="$raftd_flags -XX:TrimNativeHeapInterval=1000"
+# An idle node collects its garbage early. G1 needs no full collection for that. The node goes by the
+# heap in use, which includes each thread's allocation buffer, so let those start small.
+raftd_flags="$raftd_flags -XX:+ExplicitGCInvokesConcurrent -XX:TLABSize=64k"
 # Do not create the memory-mapped statistics file in /tmp.
 raftd_flags="$raftd_flags -XX:-UsePerfData"
 # Let libraries load native code without a warning.

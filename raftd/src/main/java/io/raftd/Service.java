@@ -344,6 +344,7 @@ final class Service {
             throw PortProbe.notBound(Setting.LISTEN, config.listen(), bound.cause());
         }
         daemon = made;
+        IdleCollector.start(config.timing().electionTimeout());
         new LastStartFile(config.data()).write(start);
         if (reloadRequested.get()) {
             reload();
