@@ -129,12 +129,6 @@ public final class PeerLink implements ForwardingLink {
         return answer.getFeatureLevel() >= level;
     }
 
-    /** Sends this node's health. */
-    void report(Frame health) {
-        send(health);
-        flush();
-    }
-
     @Override
     public void request(Frame frame) {
         requireNonNull(ready).write(frame);
@@ -371,22 +365,32 @@ public final class PeerLink implements ForwardingLink {
         }
     }
 
-    /**
-     * Sends a keepalive, or closes the connection if too many keepalives are unanswered. TCP alone
-     * can take a long time to detect a dead peer.
-     */
+    /** Closes the connection if it is silent, and otherwise sends a keepalive. */
     void tick() {
-        Connection c = ready;
-        if (c == null) {
-            return;
+        closeIfSilent();
+        sendKeepalive();
+    }
+
+    /**
+     * Closes the connection if too many keepalives are unanswered. TCP alone can take a long time
+     * to detect a dead peer.
+     */
+    void closeIfSilent() {
+        if (ready != null) {
+            failures = 0;
+            if (unanswered * links.tickMs() >= Math.max(1000, 2 * links.electionTimeoutMs)) {
+                failed(SILENT);
+            }
         }
-        failures = 0;
-        if (unanswered * links.tickMs() >= Math.max(1000, 2 * links.electionTimeoutMs)) {
-            failed(SILENT);
-        } else {
+    }
+
+    /** Sends a keepalive, in one write with whatever else is waiting. */
+    void sendKeepalive() {
+        if (ready != null) {
             unanswered++;
-            c.write(FrameBuffers.keepalive(ageNs()));
-            c.flush();
+            ready.write(FrameBuffers.keepalive(ageNs()));
+            dirty = true;
+            flush();
         }
     }
 

@@ -259,6 +259,11 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
     }
 
     private void reportHealth() {
+        writeHealth();
+        flush();
+    }
+
+    private void writeHealth() {
         NodeStatus.Alarms alarms = local.status().get().alarms();
         PeerHealth health = PeerHealth.of(
                 alarms.diskStalledMs() > 0,
@@ -271,7 +276,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
             PeerLink callBack = callBacks.link(peer);
             PeerLink route = link.isReady() || callBack == null ? link : callBack;
             if (route.isReady()) {
-                route.report(HealthCodec.encode(health, exchange.offerTo(peer)));
+                route.send(HealthCodec.encode(health, exchange.offerTo(peer)));
             }
         });
     }
@@ -419,8 +424,10 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
     }
 
     void tick() {
-        peers.values().forEach(PeerLink::tick);
-        reportHealth();
+        peers.values().forEach(PeerLink::closeIfSilent);
+        writeHealth();
+        peers.values().forEach(PeerLink::sendKeepalive);
+        callBacks.flush();
         bootstrapLinks.tick();
         callBacks.tick();
         joinLinks.tick();
