@@ -97,6 +97,10 @@ final class Daemon {
     private final PasswordLogins logins;
     private final ClientService clients;
     private final LazyRpcServer etcd;
+
+    /** Null until the first HTTP client connects. */
+    private @Nullable EtcdApi etcdApi;
+
     private final Listener listener;
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final CompletableFuture<Void> founded = new CompletableFuture<>();
@@ -149,7 +153,7 @@ final class Daemon {
         assembly = new NodeAssembly(stored, setup, resources(stored, instruments, fatal), host);
         assembly.setZone(config.zone());
         node = assembly.node();
-        nodeLoop = new NodeLoop(loop, node, this::afterTurn, this.fatal);
+        nodeLoop = new NodeLoop(loop, node, assembly::beforeTurn, this::afterTurn, this.fatal);
         links.timeWith(assembly.tracer());
 
         Pools pools = assembly.pools();
@@ -159,7 +163,8 @@ final class Daemon {
                 config.limits().tokenTtl());
         clients = new ClientService(
                 loop, this::status, local::welcome, assembly.requests(), pools, this.fatal);
-        etcd = new LazyRpcServer(() -> etcdApi(instruments.pages(), setup.requests()), pools);
+        etcd = new LazyRpcServer(
+                () -> etcdApi(instruments.pages(), setup.requests()), pools, this.fatal);
         Identity.Parent parent = storage.parent();
         AddressClaim claim = new AddressClaim(parent == null ? null : parent.cluster());
         listener = new Listener(dialer, links, nodeLoop, admission(), claim);
@@ -216,7 +221,7 @@ final class Daemon {
     }
 
     private RpcApi etcdApi(MonitoringPages pages, RequestLimits limits) {
-        return new EtcdApi(
+        etcdApi = new EtcdApi(
                 node,
                 clients.local(),
                 links,
@@ -226,6 +231,7 @@ final class Daemon {
                 new EtcdApi.Limits(limits, assembly.pools().watches()),
                 loop,
                 fatal);
+        return etcdApi;
     }
 
     /** Returns the TLS layer, or null if the node does not use TLS. Any thread may call this. */
@@ -343,6 +349,9 @@ final class Daemon {
         repairing = node.isRepairing();
         lostFiles = node.lostFiles();
         assembly.afterTurn(clients::flush);
+        if (etcdApi != null) {
+            etcdApi.afterTurn();
+        }
         if (!founded.isDone() && !node.isFoundingAlone()) {
             founded.complete(null);
         }

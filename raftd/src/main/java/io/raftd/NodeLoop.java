@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeLoop implements Inbox {
     private final EventLoop loop;
     private final Node node;
+    private final Runnable beforeTurn;
     private final Runnable afterTurn;
     private final Consumer<Throwable> fatal;
     private @Nullable ScheduledFuture<?> timer;
@@ -30,9 +31,15 @@ final class NodeLoop implements Inbox {
      * Creates the driver. If a turn throws, {@code fatal} gets the exception and no further turn
      * runs.
      */
-    NodeLoop(EventLoop loop, Node node, Runnable afterTurn, Consumer<Throwable> fatal) {
+    NodeLoop(
+            EventLoop loop,
+            Node node,
+            Runnable beforeTurn,
+            Runnable afterTurn,
+            Consumer<Throwable> fatal) {
         this.loop = loop;
         this.node = node;
+        this.beforeTurn = beforeTurn;
         this.afterTurn = afterTurn;
         this.fatal = fatal;
     }
@@ -83,6 +90,7 @@ final class NodeLoop implements Inbox {
         }
         turning = true;
         try {
+            beforeTurn.run();
             node.turn(loop.ticker().nanoTime(), System.currentTimeMillis());
             afterTurn.run();
             scheduleTurn(node.nextTurn());

@@ -200,6 +200,11 @@ public final class NodeAssembly {
         host.schedule(this::check, CHECK_MS);
     }
 
+    /** Call this before each turn of the node. */
+    public void beforeTurn() {
+        services.scheduler().expectTurn();
+    }
+
     /** Serves reads and watches, and goes on with a stop. Call this after each turn of the node. */
     public void afterTurn(Runnable sendAnswers) {
         memory = host.memory(node.reservedBytes());

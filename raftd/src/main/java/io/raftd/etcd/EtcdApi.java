@@ -1,7 +1,6 @@
 package io.raftd.etcd;
 
 import com.google.protobuf.Message;
-
 import io.netty.channel.EventLoop;
 import io.raftd.capacity.clients.ClientMeter;
 import io.raftd.capacity.clients.Pool;
@@ -28,16 +27,15 @@ import io.raftd.security.Credentials;
 import io.raftd.security.Tokens;
 import io.raftd.server.LocalRequests;
 import io.raftd.server.RequestLimits;
+import io.raftd.server.SweepTimer;
 import io.raftd.server.access.PasswordLogins;
 import io.raftd.server.store.StoreServices;
 import io.raftd.transport.PeerLinks;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -66,6 +64,7 @@ public final class EtcdApi implements RpcApi {
     private final EtcdMethods methods = new EtcdMethods();
     private final Map<RpcCall, RpcListener> requiringLeader = new HashMap<>();
     private final Map<RpcCall, RpcListener> streams = new HashMap<>();
+    private final SweepTimer timer;
     private int leaderlessTicks;
 
     /**
@@ -83,16 +82,19 @@ public final class EtcdApi implements RpcApi {
             EventLoop loop,
             Consumer<Throwable> fatal) {
         watchMemory = limits.watches;
-        RequestRouter router = new RequestRouter(node, local, services.authorizer(), links, loop);
+        timer = new SweepTimer(loop, TICK_MS, this::tick, fatal);
+        RequestRouter router =
+                new RequestRouter(node, local, services.authorizer(), links, loop, timer);
         backend = new Backend(node, router, services, logins, limits.request, loop);
         services.authorizer().onChange(this::rightsChanged);
         this.pages = pages;
-        loop.scheduleWithFixedDelay(this::tick, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS)
-                .addListener(ended -> {
-                    if (!ended.isCancelled()) {
-                        fatal.accept(ended.cause());
-                    }
-                });
+    }
+
+    /** Call this after each turn of the node, so that the loss of the leader is noticed at once. */
+    public void afterTurn() {
+        if (!backend.hasLeader()) {
+            timer.hurry();
+        }
     }
 
     @Override
@@ -185,6 +187,8 @@ public final class EtcdApi implements RpcApi {
         }
         RpcListener listener = methods.serve(call);
         if (method.kind() != Kind.UNARY) {
+            // Closed streams must not pile up.
+            timer.hurry();
             streams.put(call.rpc(), listener);
             if (call.requiresLeader()) {
                 requiringLeader.put(call.rpc(), listener);
@@ -208,6 +212,9 @@ public final class EtcdApi implements RpcApi {
         requiringLeader.keySet().removeIf(rpc -> !rpc.isOpen());
         streams.keySet().removeIf(rpc -> !rpc.isOpen());
         leaderlessTicks = backend.hasLeader() ? 0 : leaderlessTicks + 1;
+        if (leaderlessTicks > 0) {
+            timer.hurry();
+        }
         if (leaderlessTicks >= MAX_LEADERLESS_TICKS) {
             Map.copyOf(requiringLeader).forEach((rpc, listener) -> {
                 rpc.close(EtcdErrors.NO_LEADER);

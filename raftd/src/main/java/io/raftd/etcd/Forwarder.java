@@ -5,7 +5,6 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.server.LocalRequests;
-
 import java.util.ArrayDeque;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -85,6 +84,11 @@ final class Forwarder {
                 connection.dropUnwanted();
             }
         });
+    }
+
+    /** Returns whether {@link #tick} will find nothing to drop or to give up. */
+    boolean isQuiet() {
+        return lanes.values().stream().noneMatch(LeaderConnection::awaitsLeader);
     }
 
     /** Fails all requests that are unanswered. */

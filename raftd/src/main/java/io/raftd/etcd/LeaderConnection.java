@@ -104,7 +104,12 @@ final class LeaderConnection implements ForwardingLink.Receiver {
      * been down. In the second case, the leader may have a new address.
      */
     boolean isStalled(long now) {
-        return (limits == null || !unanswered.isEmpty()) && now - silentSince > MAX_WAIT_NS;
+        return awaitsLeader() && now - silentSince > MAX_WAIT_NS;
+    }
+
+    /** Returns whether the leader owes a handshake or an answer. */
+    boolean awaitsLeader() {
+        return limits == null || !unanswered.isEmpty();
     }
 
     /** Sends a request when it is the client's turn. */

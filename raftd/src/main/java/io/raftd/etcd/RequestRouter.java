@@ -17,6 +17,7 @@ import io.raftd.security.Caller;
 import io.raftd.security.Denial;
 import io.raftd.security.Permissions;
 import io.raftd.server.LocalRequests;
+import io.raftd.server.SweepTimer;
 import io.raftd.server.access.Authorizer;
 import io.raftd.server.store.AccountRequests;
 import io.raftd.transport.PeerLinks;
@@ -46,6 +47,7 @@ public final class RequestRouter {
     private final Authorizer authorizer;
     private final PeerLinks links;
     private final EventLoop loop;
+    private final SweepTimer timer;
     private @Nullable Route route;
 
     /** The way to a leader. */
@@ -56,7 +58,9 @@ public final class RequestRouter {
             LocalRequests local,
             Authorizer authorizer,
             PeerLinks links,
-            EventLoop loop) {
+            EventLoop loop,
+            SweepTimer timer) {
+        this.timer = timer;
         this.authorizer = authorizer;
         this.node = node;
         this.self = node.status().self();
@@ -132,11 +136,14 @@ public final class RequestRouter {
         local.countFailure(type, ErrorCode.NO_LEADER, 0);
     }
 
-    /** Looks after the connections to the leader. Call this several times a second. */
+    /** Looks after the connections to the leader. Call this at each run of the timer. */
     public void tick() {
         leaveFormerLeader();
         if (route != null) {
             route.forwarder.tick(loop.ticker().nanoTime(), node.leastHorizon());
+            if (!route.forwarder.isQuiet()) {
+                timer.hurry();
+            }
         }
     }
 
@@ -157,6 +164,7 @@ public final class RequestRouter {
             }
             route = new Route(leader, new Forwarder(() -> connect(member)));
         }
+        timer.hurry();
         route.forwarder.send(call);
     }
 

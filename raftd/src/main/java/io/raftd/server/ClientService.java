@@ -2,7 +2,6 @@ package io.raftd.server;
 
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;
-import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Ticker;
 import io.raftd.capacity.clients.Pools;
 import io.raftd.capacity.work.MemorySemaphore;
@@ -46,9 +45,6 @@ public final class ClientService implements AutoCloseable {
 
     private static final long SWEEP_MS = 50;
 
-    /** The interval while nothing has a deadline. It suffices for the {@link RunningClock}. */
-    private static final long IDLE_SWEEP_MS = 500;
-
     private static final int SMALL_RESPONSE_BYTES = 4 << 10;
 
     /** The memory that a pending request takes besides its bytes and fields. */
@@ -70,10 +66,7 @@ public final class ClientService implements AutoCloseable {
     private final Pools pools;
     private final MemorySemaphore answers;
     private final LocalRequests local;
-    private final EventLoop loop;
-    private final Consumer<Throwable> fatal;
-    private Future<?> sweeping;
-    private boolean idle;
+    private final SweepTimer timer;
     private List<ClientConnection> dirty = new ArrayList<>();
 
     private long announcedConfiguration;
@@ -123,9 +116,7 @@ public final class ClientService implements AutoCloseable {
         authorizer()
                 .onChange(() -> List.copyOf(connections).forEach(ClientConnection::rightsChanged));
         local = new LocalRequests(this, output(), pools.requests(), pools.clients());
-        this.loop = loop;
-        this.fatal = fatal;
-        sweeping = tickAfter(SWEEP_MS);
+        timer = new SweepTimer(loop, SWEEP_MS, this::tick, fatal);
     }
 
     /** Returns a handler for a new client connection. */
@@ -147,31 +138,21 @@ public final class ClientService implements AutoCloseable {
 
     @Override
     public void close() {
-        sweeping.cancel(false);
+        timer.stop();
     }
 
     private void tick() {
         long now = ticker.nanoTime();
         clock.advance(now);
         sweep(now);
-        idle = checks.isEmpty() && !local.hasWaiting();
-        sweeping = tickAfter(idle ? IDLE_SWEEP_MS : SWEEP_MS);
-    }
-
-    private Future<?> tickAfter(long ms) {
-        return loop.schedule(this::tick, ms, TimeUnit.MILLISECONDS).addListener(ended -> {
-            if (ended.cause() != null && !ended.isCancelled()) {
-                fatal.accept(ended.cause());
-            }
-        });
+        if (!checks.isEmpty() || local.hasWaiting()) {
+            timer.hurry();
+        }
     }
 
     /** Makes the sweeps frequent again, because something has a deadline now. */
     void expectDeadline() {
-        if (idle && sweeping.cancel(false)) {
-            idle = false;
-            sweeping = tickAfter(SWEEP_MS);
-        }
+        timer.hurry();
     }
 
     /**

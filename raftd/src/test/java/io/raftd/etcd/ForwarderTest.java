@@ -77,6 +77,18 @@ class ForwarderTest {
     }
 
     @Test
+    void isQuietOnlyWhileNoLaneAwaitsTheLeader() {
+        put(1, 100_000, () -> true);
+        put(2, 10, () -> true);
+        links.get(0).answer();
+        assertThat(follower.isQuiet()).isFalse();
+        links.get(1).answer();
+        assertThat(follower.isQuiet()).isTrue();
+        links.get(1).owner.disconnected();
+        assertThat(follower.isQuiet()).isFalse();
+    }
+
+    @Test
     void smallWritePassesTheLargeOnesOfAnotherClient() {
         put(1, 100_000, () -> true);
         put(2, 10, () -> true);

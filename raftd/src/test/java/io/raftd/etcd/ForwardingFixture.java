@@ -4,7 +4,6 @@ import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.wire.Request;
 import io.raftd.server.LocalRequests;
 import io.raftd.transport.ForwardingLink;
-
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -29,6 +28,10 @@ public final class ForwardingFixture {
 
     public void tick(long horizon) {
         forwarder.tick(clock.getAsLong(), horizon);
+    }
+
+    boolean isQuiet() {
+        return forwarder.isQuiet();
     }
 
     void close() {

@@ -584,6 +584,7 @@ final class Incarnation implements NodeHost {
         noteDiskFault();
 
         try {
+            assembly.beforeTurn();
             node.turn(nanoTime(), machine.clocks().wallTimeMs());
         } catch (StorageFailure failure) {
             die();

@@ -77,8 +77,12 @@ public final class Lane implements Executor {
         }
     }
 
+    public boolean hasJobs() {
+        return !jobs.isEmpty();
+    }
+
     boolean canRun() {
-        return !jobs.isEmpty() && ready.getAsBoolean();
+        return hasJobs() && ready.getAsBoolean();
     }
 
     /**

@@ -25,6 +25,7 @@ public final class Scheduler {
     private final Runnable requestTurn;
     private final ArrayDeque<Lane> fresh = new ArrayDeque<>();
     private final ArrayDeque<Lane> busy = new ArrayDeque<>();
+    private boolean turnExpected;
 
     /**
      * {@code requestTurn} runs when an idle lane gets work, so that {@link #runTurn} follows soon.
@@ -50,8 +51,15 @@ public final class Scheduler {
         if (!lane.scheduled) {
             lane.scheduled = true;
             fresh.add(lane);
-            requestTurn.run();
+            if (!turnExpected) {
+                requestTurn.run();
+            }
         }
+    }
+
+    /** Announces {@link #runTurn}. Until that returns, a new job needs to request no turn. */
+    public void expectTurn() {
+        turnExpected = true;
     }
 
     public boolean hasWork() {
@@ -73,6 +81,7 @@ public final class Scheduler {
                 busy.add(lane);
             }
         }
+        turnExpected = false;
         return done;
     }
 }

@@ -22,6 +22,7 @@ import io.raftd.etcd.rpc.RpcMethod;
 import io.raftd.etcd.rpc.RpcService;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.etcd.rpc.SharedElements;
+import io.raftd.server.SweepTimer;
 import io.raftd.text.Advice;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -79,6 +80,9 @@ abstract class IncomingCall implements RpcCall {
     /** Whether requests wait for a slice of the connection's lane. */
     private boolean awaitsSlice;
 
+    /** Whether the call was waiting for its client at the last sweep, to send or to read. */
+    private boolean awaitedClient = true;
+
     private boolean inputEnded;
     private boolean expectsInput;
 
@@ -91,6 +95,7 @@ abstract class IncomingCall implements RpcCall {
         startedAt = connection.server.ticker.nanoTime();
         progressAt = connection.server.clock.advance(startedAt);
         connection.calls.add(this);
+        connection.server.expectTimeout();
     }
 
     /** Reads the next request, or returns null if it is incomplete. */
@@ -141,6 +146,7 @@ abstract class IncomingCall implements RpcCall {
     /** Delivers the complete requests in the input, and keeps the rest. */
     final void receive(ByteBuf data, boolean last) {
         inputEnded |= last;
+        connection.server.expectTimeout();
         receive(data, new WorkBudget(0));
     }
 
@@ -166,7 +172,7 @@ abstract class IncomingCall implements RpcCall {
             return;
         }
         if (holdsInput()) {
-            connection.waiting.add(this);
+            connection.resumeLater(this);
         } else {
             readMore();
         }
@@ -299,7 +305,7 @@ abstract class IncomingCall implements RpcCall {
      * memory, or if the request has been stalled for too long.
      */
     final void sweep(long now, long running) {
-        if (timeoutMillis > 0 && TimeUnit.NANOSECONDS.toMillis(now - startedAt) >= timeoutMillis) {
+        if (isLate(now)) {
             abort(LATE);
         }
         boolean unfinished = open
@@ -307,10 +313,13 @@ abstract class IncomingCall implements RpcCall {
                 && !paused
                 && !awaitsSlice
                 && (input.capacity() > 0 || !isBidirectional());
-        if (transferred >= PROGRESS_BYTES || !unfinished && output.isEmpty()) {
+        boolean awaitsClient = unfinished || !output.isEmpty();
+        // The last sweep may be long ago, so a stall counts from the sweep that first sees it.
+        if (transferred >= PROGRESS_BYTES || !awaitsClient || !awaitedClient) {
             transferred = 0;
             progressAt = running;
         }
+        awaitedClient = awaitsClient;
         long stalled = running - progressAt;
         CallBudget budget = connection.server.budget;
         if (stalled <= RpcConnection.SHORT_STALL_NS) {
@@ -330,6 +339,15 @@ abstract class IncomingCall implements RpcCall {
             release();
             connection.channel.close();
         }
+    }
+
+    private boolean isLate(long now) {
+        return timeoutMillis > 0 && TimeUnit.NANOSECONDS.toMillis(now - startedAt) >= timeoutMillis;
+    }
+
+    /** See {@link RpcConnection#isQuiet}. */
+    final boolean isQuiet(long now) {
+        return !awaitedClient && !isLate(now + TimeUnit.MILLISECONDS.toNanos(SweepTimer.QUIET_MS));
     }
 
     private static RpcStatus tooSlow(long limitNanos, String condition) {
@@ -403,7 +421,7 @@ abstract class IncomingCall implements RpcCall {
     public final boolean hasSpace(int bytes) {
         if (open && (transfer != null || !connection.account.hasSpace(output.bytes(), bytes))) {
             spaceWanted = Math.max(0, bytes);
-            connection.waiting.add(this);
+            connection.resumeLater(this);
             return false;
         }
         return open;
@@ -504,7 +522,7 @@ abstract class IncomingCall implements RpcCall {
         private boolean mayContinue() {
             boolean space = connection.account.hasSpace(output.bytes(), Scheduler.SLICE);
             if (!space) {
-                connection.waiting.add(IncomingCall.this);
+                connection.resumeLater(IncomingCall.this);
             }
             return space;
         }

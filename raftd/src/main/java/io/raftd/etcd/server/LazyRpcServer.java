@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.raftd.capacity.clients.Pools;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.security.Credentials;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -14,10 +15,12 @@ import org.jspecify.annotations.Nullable;
 public final class LazyRpcServer {
     private final Supplier<RpcApi> api;
     private final Pools pools;
+    private final Consumer<Throwable> fatal;
     private @Nullable RpcServer server;
     private boolean draining;
 
-    public LazyRpcServer(Supplier<RpcApi> api, Pools pools) {
+    public LazyRpcServer(Supplier<RpcApi> api, Pools pools, Consumer<Throwable> fatal) {
+        this.fatal = fatal;
         this.pools = pools;
         this.api = api;
     }
@@ -29,7 +32,7 @@ public final class LazyRpcServer {
             return;
         }
         if (server == null) {
-            server = new RpcServer(channel.eventLoop(), api.get(), pools);
+            server = new RpcServer(channel.eventLoop(), api.get(), pools, fatal);
         }
         server.serve(channel, caller, http2);
     }

@@ -47,7 +47,7 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
     /**
      * The calls that wait for memory for their next response, or that have undelivered requests.
      */
-    final Set<IncomingCall> waiting = new LinkedHashSet<>();
+    private final Set<IncomingCall> waiting = new LinkedHashSet<>();
 
     private final long openedAt;
     private long writableAt;
@@ -100,6 +100,7 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
     public final void requestFlush() {
         if (!flushDue) {
             flushDue = true;
+            server.expectTimeout();
             if (continuing) {
                 channel.eventLoop().schedule(this::flush, 0, TimeUnit.NANOSECONDS);
             } else {
@@ -123,6 +124,7 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
 
     /** Runs a job in this connection's lane. If the job throws, only this connection ends. */
     final void submit(Job job) {
+        server.expectTimeout();
         lane.submit(budget -> {
             try {
                 return job.run(budget);
@@ -131,6 +133,12 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
                 return false;
             }
         });
+    }
+
+    /** Resumes the call after the next flush or sweep. */
+    final void resumeLater(IncomingCall call) {
+        waiting.add(call);
+        server.expectTimeout();
     }
 
     private void resumeCalls() {
@@ -168,6 +176,15 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
                 fail(e);
             }
         }
+    }
+
+    /** Returns whether, after a sweep, the next one can wait for as long as nothing happens. */
+    final boolean isQuiet(long now) {
+        return greeted
+                && channel.isWritable()
+                && waiting.isEmpty()
+                && !lane.hasJobs()
+                && calls.stream().allMatch(call -> call.isQuiet(now));
     }
 
     final void close(RpcStatus status) {

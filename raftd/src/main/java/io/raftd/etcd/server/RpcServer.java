@@ -3,7 +3,6 @@ package io.raftd.etcd.server;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.util.AsciiString;
-import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Ticker;
 import io.raftd.capacity.clients.Pools;
 import io.raftd.capacity.work.Job;
@@ -15,6 +14,7 @@ import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcMethod;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.security.Credentials;
+import io.raftd.server.SweepTimer;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -22,8 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 
 /**
  * The server for a node's etcd-compatible API. It tracks the gRPC and JSON connections, checks
@@ -41,20 +40,19 @@ final class RpcServer {
     final Map<AsciiString, RpcMethod> grpcMethods = new HashMap<>();
     final Map<String, RpcMethod> jsonMethods = new HashMap<>();
 
-    private final EventLoop loop;
     private final Set<RpcConnection> connections = new LinkedHashSet<>();
     private final Lane lane;
-    private @Nullable Future<?> sweeping;
+    private final SweepTimer timer;
     private Iterator<RpcConnection> unswept = Collections.emptyIterator();
 
-    RpcServer(EventLoop loop, RpcApi api, Pools pools) {
-        this.loop = loop;
+    RpcServer(EventLoop loop, RpcApi api, Pools pools, Consumer<Throwable> fatal) {
         this.api = api;
         ticker = loop.ticker();
         clock = new RunningClock(ticker.nanoTime());
         lane = api.scheduler().lane();
 
         budget = new CallBudget(pools);
+        timer = new SweepTimer(loop, SWEEP_MS, this::beginSweep, fatal);
         for (RpcMethod method : api.methods()) {
             grpcMethods.put(AsciiString.of(method.path()), method);
             method.jsonPaths().forEach(path -> jsonMethods.put(path, method));
@@ -68,10 +66,12 @@ final class RpcServer {
                 : new JsonConnection(this, channel, caller);
         connections.add(connection);
         channel.pipeline().addLast(connection.decoder(), connection);
-        if (sweeping == null) {
-            sweeping = loop.scheduleWithFixedDelay(
-                    this::beginSweep, SWEEP_MS, SWEEP_MS, TimeUnit.MILLISECONDS);
-        }
+        expectTimeout();
+    }
+
+    /** Makes the sweeps frequent, because a connection or a call has become active. */
+    void expectTimeout() {
+        timer.hurry();
     }
 
     void drain() {
@@ -85,12 +85,15 @@ final class RpcServer {
     void close() {
         drain();
         List.copyOf(connections).forEach(connection -> connection.close(STOPPED));
+        timer.stop();
     }
 
     private void beginSweep() {
         long now = ticker.nanoTime();
         clock.advance(now);
-        if (!unswept.hasNext()) {
+        if (unswept.hasNext()) {
+            timer.hurry();
+        } else if (!connections.isEmpty()) {
             lane.submit(sweep(now));
         }
     }
@@ -105,6 +108,9 @@ final class RpcServer {
                 RpcConnection connection = rest.next();
                 budget.spend(WorkBudget.KEY * (1L + connection.calls.size()));
                 connection.sweep(now, running);
+                if (!connection.isQuiet(now)) {
+                    timer.hurry();
+                }
             }
             return rest.hasNext();
         };
@@ -112,9 +118,5 @@ final class RpcServer {
 
     void closed(RpcConnection connection) {
         connections.remove(connection);
-        if (connections.isEmpty() && sweeping != null) {
-            sweeping.cancel(false);
-            sweeping = null;
-        }
     }
 }

@@ -41,6 +41,18 @@ class SchedulerTest {
     }
 
     @Test
+    void jobRequestsNoTurnIfTheTurnInProgressRunsIt() {
+        List<String> done = new ArrayList<>();
+        scheduler.expectTurn();
+        scheduler.lane().execute(() -> scheduler.lane().execute(() -> done.add("second job")));
+        scheduler.runTurn();
+        assertThat(done).containsExactly("second job");
+        assertThat(turnsRequested).isZero();
+        scheduler.lane().execute(() -> {});
+        assertThat(turnsRequested).isOne();
+    }
+
+    @Test
     void clientWithManyJobsGetsNoMoreThanAClientWithOne() {
         Lane greedy = scheduler.lane();
         List<Endless> many = Stream.generate(Endless::new).limit(100).toList();

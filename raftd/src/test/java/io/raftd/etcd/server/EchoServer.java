@@ -47,6 +47,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A test server that serves a few RPC methods on a real socket, with a small memory limit. Every
@@ -76,6 +77,7 @@ final class EchoServer implements RpcApi, AutoCloseable {
     private final EventLoopGroup group =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final Scheduler scheduler = new Scheduler(this::requestTurn);
+    private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private final Channel listener;
 
     EchoServer() {
@@ -86,7 +88,8 @@ final class EchoServer implements RpcApi, AutoCloseable {
                         Pool.ofCount("connections", 0),
                         Pool.ofBytes("requests", () -> MEMORY),
                         Pool.ofBytes("watches", () -> 0),
-                        () -> MEMORY));
+                        () -> MEMORY),
+                failure::set);
         listener = new ServerBootstrap()
                 .group(group)
                 .channel(NioServerSocketChannel.class)
@@ -212,6 +215,7 @@ final class EchoServer implements RpcApi, AutoCloseable {
             await().pollDelay(Duration.ZERO)
                     .atMost(BOUND)
                     .untilAsserted(() -> assertThat(used()).isZero());
+            assertThat(failure).hasNullValue();
         } finally {
             listener.close().syncUninterruptibly();
             onLoop(rpc::close);
