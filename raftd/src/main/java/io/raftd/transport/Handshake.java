@@ -289,6 +289,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
                 .addFirst(new ReadTimeoutHandler(
                         listener.admission.silenceMs(), TimeUnit.MILLISECONDS));
         admit(ctx, FrameLimits.PEER, listener.peerBudget, new InboundPeer(link, listener));
+        ctx.pipeline().get(FrameDecoder.class).fillBodies();
         LinkFaults faults = listener.dialer.faults();
         if (faults != null) {
             ctx.pipeline().addAfter(ctx.name(), null, faults.handlerFor(link.from.node()));

@@ -1,5 +1,6 @@
 package io.raftd.transport;
 
+import io.netty.buffer.ByteBufUtil;
 import static io.raftd.raft.PlainMessages.timeoutNow;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -47,6 +48,46 @@ class FrameHandlersTest {
             assertFrame(FrameKind.RESPONSE, -1, 7, 0);
             assertThat(in.inboundMessages()).isEmpty();
         }
+    }
+
+    @Test
+    void fillsTheBodiesOfAMemberFromAnyFragmentation() {
+        in.pipeline().get(FrameDecoder.class).fillBodies();
+        byte[] body = new byte[300];
+        new Random(1).nextBytes(body);
+        ByteBuf frames = Unpooled.buffer();
+        FrameBuffers.write(frames, Frame.of(FrameKind.MESSAGE, 1, new byte[10], body));
+        FrameBuffers.write(frames, FrameBuffers.KEEPALIVE);
+        byte[] bytes = ByteBufUtil.getBytes(frames);
+        for (int step = 1; step <= bytes.length; step++) {
+            for (int at = 0; at < bytes.length; at += step) {
+                write(Arrays.copyOfRange(bytes, at, Math.min(bytes.length, at + step)));
+            }
+            assertThat(in.<Frame>readInbound().body()).isEqualTo(body);
+            assertFrame(FrameKind.MESSAGE, 0, 0, 0);
+            assertThat(in.inboundMessages()).isEmpty();
+            assertThat(budget.left()).isEqualTo(150_000);
+        }
+    }
+
+    @Test
+    void onlyAMemberGetsMemoryInAdvanceAndOnlyALittleOfTheBudget() {
+        write(prefix(FrameKind.MESSAGE, 0, 9000));
+        assertThat(budget.left()).isEqualTo(150_000);
+        write(new byte[9000]);
+        assertFrame(FrameKind.MESSAGE, 0, 0, 9000);
+
+        in.pipeline().get(FrameDecoder.class).fillBodies();
+        write(prefix(FrameKind.MESSAGE, 0, 10_000));
+        assertThat(budget.left()).isEqualTo(150_000);
+        write(new byte[10_000]);
+        assertFrame(FrameKind.MESSAGE, 0, 0, 10_000);
+
+        write(prefix(FrameKind.MESSAGE, 0, 9000));
+        assertThat(budget.left()).isEqualTo(141_000);
+        in.close();
+        assertThat(budget.left()).isEqualTo(150_000);
+        assertThat(in.inboundMessages()).isEmpty();
     }
 
     @Test
