@@ -1,6 +1,5 @@
 package io.raftd.transport;
 
-import org.jspecify.annotations.Nullable;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
@@ -9,8 +8,8 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.FramePrefix;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes a connection's bytes into {@link Frame}s. A frame is allocated only after all of its

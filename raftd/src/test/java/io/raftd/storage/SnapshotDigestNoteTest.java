@@ -81,7 +81,7 @@ class SnapshotDigestNoteTest extends SnapshotFixture {
         byte[] spliced = other.bytes().clone();
         System.arraycopy(own.bytes(), trailer, spliced, trailer, 44);
         files.put(own.file(), spliced);
-        assertThat(refused(files)).hasMessageContaining("SHA-256 does not match");
+        assertThat(refused(files)).hasMessageContaining("has changed since it was verified");
     }
 
     @Test

@@ -235,8 +235,9 @@ class SnapshotFormatTest {
         System.arraycopy(padding, 0, padded, length, padding.length);
         SnapshotReader first = new SnapshotReader(new ByteArrayInputStream(padded));
         assertThat(first.end().digest()).isEqualTo(sha.hex());
-        assertThat(new SnapshotReader(new ByteArrayInputStream(padded), first.checksums()).end())
-                .isEqualTo(first.end());
+        SnapshotReader unhashed = new SnapshotReader(new ByteArrayInputStream(padded), false);
+        unhashed.end();
+        assertThat(unhashed.checksums().isSameFile(first.checksums())).isTrue();
         assertThat(damage(Arrays.copyOf(padded, padded.length + 1))).hasMessageContaining("extra");
         padded[padded.length - 1] ^= 1;
         assertThat(damage(padded)).hasMessageContaining("extra");

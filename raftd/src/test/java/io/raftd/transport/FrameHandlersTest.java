@@ -1,12 +1,12 @@
 package io.raftd.transport;
 
-import io.netty.buffer.ByteBufUtil;
 import static io.raftd.raft.PlainMessages.timeoutNow;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.raftd.acceptance.Case;

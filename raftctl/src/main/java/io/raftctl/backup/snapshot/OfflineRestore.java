@@ -55,7 +55,7 @@ final class OfflineRestore {
         String address = checked(args);
         try (RewindableFile file = args.file.open(globals)) {
             NewClusterSource source =
-                    new NewClusterSource(file, globals.machine().currentTimeMillis());
+                    new NewClusterSource(file, globals.machine().currentTimeMillis(), args.dryRun);
             Contents contents = source.contents();
             NewCluster.checkEmpty(args.directory);
             NewCluster[] created = new NewCluster[1];

@@ -18,17 +18,19 @@ public final class NewClusterSource {
     private final Contents contents;
 
     /**
-     * Reads and verifies the whole file, without holding its keys in memory.
+     * Reads and verifies the whole file, without holding its keys in memory. The SHA-256 is left to
+     * {@link #writeState}, where it runs beside the write, unless this is a {@code dryRun}.
      *
      * @throws DamageException if the file is corrupt
      * @throws DirectoryException if the file is unreadable
      */
-    public NewClusterSource(RewindableFile file, long nowMs) {
+    public NewClusterSource(RewindableFile file, long nowMs, boolean dryRun) {
         this.file = file;
         try {
             verified = SnapshotFile.open(
                     file.input().name(),
                     file.rewind(),
+                    dryRun,
                     (header, in) -> state.open(
                             in, RestoreRule.ofNewCluster(nowMs - header.point().wallTimeMs())));
             contents = verified.end();
@@ -56,14 +58,19 @@ public final class NewClusterSource {
      * Reads the file again, and writes the new cluster's state. Call this only once.
      *
      * @param bump the amount to add to the file's revision
-     * @throws DamageException if the file has changed since it was verified
+     * @throws DamageException if the file has changed since the first pass, or has a wrong SHA-256
      */
     void writeState(long bump, OutputStream out) throws IOException {
         try {
-            SnapshotReader again = new SnapshotReader(file.rewind(), verified.checksums());
+            SnapshotReader again = new SnapshotReader(file.rewind());
             state.write(verified.summary(), again.state(), bump, out);
             again.end();
-        } catch (DamagedSnapshotException | EOFException e) {
+            if (!again.checksums().isSameFile(verified.checksums())) {
+                throw file.modified();
+            }
+        } catch (DamagedSnapshotException e) {
+            throw SnapshotFile.damaged(file.input().name(), e);
+        } catch (EOFException e) {
             DamageException modified = file.modified();
             modified.initCause(e);
             throw modified;

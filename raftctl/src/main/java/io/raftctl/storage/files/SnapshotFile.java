@@ -61,7 +61,7 @@ public final class SnapshotFile {
      * @param sessions the number of client sessions
      * @param authentication whether authentication is on
      * @param revision the store's revision
-     * @param checksum the SHA-256 of the whole file, in hexadecimal
+     * @param checksum the SHA-256 of the whole file, in hexadecimal; empty if it was not computed
      * @param version the version of the file format
      */
     public record Contents(
@@ -114,9 +114,10 @@ public final class SnapshotFile {
         StateReader open(SnapshotHeader header, InputStream state) throws IOException;
     }
 
-    private SnapshotFile(String name, InputStream in, Opener opener) throws IOException {
+    private SnapshotFile(String name, InputStream in, boolean hashes, Opener opener)
+            throws IOException {
         this.name = name;
-        reader = new SnapshotReader(in);
+        reader = new SnapshotReader(in, hashes);
         state = reader.parsePart(part -> opener.open(reader.header(), part));
     }
 
@@ -156,15 +157,15 @@ public final class SnapshotFile {
 
     /** Reads up to the first key. The caller must close the stream. */
     public static SnapshotFile open(String name, InputStream in) throws IOException {
-        return open(name, in, (_, state) -> StateReader.open(state));
+        return open(name, in, true, (_, state) -> StateReader.open(state));
     }
 
     /** Also notes what {@link #deadlineMs} needs, in an empty table. */
     public static SnapshotFile open(String name, InputStream in, LeaseTimes leases)
             throws IOException {
         try {
-            SnapshotFile file =
-                    open(name, in, (_, state) -> StateReader.openWithLeases(state, leases::add));
+            SnapshotFile file = open(
+                    name, in, true, (_, state) -> StateReader.openWithLeases(state, leases::add));
             file.leases = leases;
             return file;
         } finally {
@@ -185,8 +186,12 @@ public final class SnapshotFile {
         }
     }
 
-    /** Works like {@link #open(String, InputStream)}, but {@code opener} begins the state. */
-    static SnapshotFile open(String name, InputStream in, Opener opener) throws IOException {
+    /**
+     * Works like {@link #open(String, InputStream)}, but {@code opener} begins the state. See
+     * {@link SnapshotReader} for {@code hashes}.
+     */
+    static SnapshotFile open(String name, InputStream in, boolean hashes, Opener opener)
+            throws IOException {
         PushbackInputStream peeked =
                 new PushbackInputStream(Gzip.unpacked(name, in), BoltFile.START_BYTES);
         byte[] start = peeked.readNBytes(BoltFile.START_BYTES);
@@ -209,7 +214,7 @@ public final class SnapshotFile {
                             .command("kv", "import", "FILE")));
         }
         try {
-            return new SnapshotFile(name, peeked, opener);
+            return new SnapshotFile(name, peeked, hashes, opener);
         } catch (DamagedSnapshotException e) {
             if (SnapshotHeader.matchesMagic(start, start.length)) {
                 throw damaged(name, e);

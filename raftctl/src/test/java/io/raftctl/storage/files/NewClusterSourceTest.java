@@ -8,9 +8,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
+import java.util.IdentityHashMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,22 +28,24 @@ class NewClusterSourceTest {
     @Test
     void fileThatChangesAfterItsVerificationCreatesNoCluster() throws IOException {
         byte[] verified = snapshot(60);
-        List<byte[]> changes = new ArrayList<>(List.of(snapshot(30), snapshot(61)));
-        changes.add(Arrays.copyOf(verified, verified.length + 1));
+        IdentityHashMap<byte[], String> changes = new IdentityHashMap<>();
+        changes.put(snapshot(30), "changed during the restore");
+        changes.put(snapshot(61), "changed during the restore");
+        changes.put(Arrays.copyOf(verified, verified.length + 1), "is damaged");
         for (SnapshotDamage damage : SnapshotDamage.values()) {
-            changes.add(damage.of(verified));
+            changes.put(damage.of(verified), "is damaged");
         }
         Path path = dir.resolve("backup.snap");
         Path data = dir.resolve("data");
-        for (byte[] changed : changes) {
+        for (byte[] changed : changes.keySet()) {
             Files.write(path, verified);
             try (RewindableFile file =
                     RewindableFile.open(new InputFile(path, InputStream.nullInputStream()), dir)) {
-                NewClusterSource source = new NewClusterSource(file, 0);
+                NewClusterSource source = new NewClusterSource(file, 0, false);
                 Files.write(path, changed);
                 assertThatThrownBy(() -> NewCluster.create(
                                 source, StartRevision.MARGIN, data, "n9", "127.0.0.1:7009"))
-                        .hasMessageContaining("changed during the restore");
+                        .hasMessageContaining(changes.get(changed));
             }
             assertThat(data).doesNotExist();
         }
@@ -52,12 +53,21 @@ class NewClusterSourceTest {
 
     @ParameterizedTest
     @EnumSource
-    void damagedFileIsNoSource(SnapshotDamage damage) throws IOException {
+    void damagedFileFailsADryRunAndCreatesNoCluster(SnapshotDamage damage) throws IOException {
+        Path data = dir.resolve("data");
         Path path = Files.write(dir.resolve("backup.snap"), damage.of(snapshot(60)));
         try (RewindableFile file =
                 RewindableFile.open(new InputFile(path, InputStream.nullInputStream()), dir)) {
-            assertThatThrownBy(() -> new NewClusterSource(file, 0))
+            assertThatThrownBy(() -> new NewClusterSource(file, 0, true))
+                    .hasMessageEndingWith("is damaged");
+            assertThatThrownBy(() -> NewCluster.create(
+                            new NewClusterSource(file, 0, false),
+                            StartRevision.MARGIN,
+                            data,
+                            "n9",
+                            "127.0.0.1:7009"))
                     .hasMessageEndingWith("is damaged");
         }
+        assertThat(data).doesNotExist();
     }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SnapshotReader {
     private final HashedInput in;
-    private final @Nullable SnapshotChecksums known;
+    private final boolean hashes;
     private final SnapshotHeader header;
     private final byte[] block = new byte[SnapshotWriter.BLOCK_HEADER + SnapshotWriter.BLOCK];
     private final State state = new State();
@@ -56,18 +56,16 @@ public final class SnapshotReader {
 
     /** Reads the header of a snapshot. The caller must close {@code in}. */
     public SnapshotReader(InputStream in) throws IOException {
-        this(in, null);
+        this(in, true);
     }
 
     /**
-     * Reads a file again, without hashing it. The chain of CRCs still covers every block, and it
-     * must end as it did before.
-     *
-     * @param known what an earlier pass has found, or null to hash the file
+     * Unless it {@code hashes}, the reader checks only the chain of CRCs, and gives an empty
+     * digest. The caller must then compare the {@link #checksums} with those of a pass that hashes.
      */
-    public SnapshotReader(InputStream in, @Nullable SnapshotChecksums known) throws IOException {
-        this.in = new HashedInput(in, known == null);
-        this.known = known;
+    public SnapshotReader(InputStream in, boolean hashes) throws IOException {
+        this.in = new HashedInput(in, hashes);
+        this.hashes = hashes;
         this.header = readHeader();
     }
 
@@ -247,16 +245,12 @@ public final class SnapshotReader {
                     + stateBytes);
         }
         String stored = HexFormat.of().formatHex(trailer, sum, trailer.length);
-        boolean matches = known == null
-                ? stored.equals(sha.hex())
-                : stored.equals(known.trailerSha()) && chain == known.lastCrc();
-        if (!matches) {
+        if (hashes && !stored.equals(sha.hex())) {
             throw damage("the trailer's SHA-256 does not match the content");
         }
         sha.update(trailer, sum, Sha256.BYTES);
         skipPadding(sha);
-        checksums =
-                known == null ? new SnapshotChecksums(position, chain, stored, sha.hex()) : known;
+        checksums = new SnapshotChecksums(position, chain, stored, hashes ? sha.hex() : "");
     }
 
     /**
@@ -266,10 +260,9 @@ public final class SnapshotReader {
     private void skipPadding(Sha256 sha) throws IOException {
         byte[] rest = new byte[SectorPadding.MAX_BYTES + 1];
         rest = Arrays.copyOf(rest, in.read(rest, 0, rest.length));
-        boolean matches = known == null
-                ? rest.length == 0 || Arrays.equals(rest, SectorPadding.append(sha, position))
-                : position + rest.length == known.bytes();
-        if (!matches) {
+        if (hashes
+                && rest.length > 0
+                && !Arrays.equals(rest, SectorPadding.append(sha, position))) {
             offset = position;
             throw damage("extra bytes follow the end");
         }

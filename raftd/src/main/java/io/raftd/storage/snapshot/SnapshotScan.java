@@ -155,14 +155,21 @@ public final class SnapshotScan {
     private Loaded load(String file, @Nullable StateMachine reader) {
         try {
             SnapshotChecksums noted = DigestNote.read(disk.unguarded(), file);
-            SnapshotReader in = new SnapshotReader(input(file), noted);
+            SnapshotReader in = new SnapshotReader(input(file), noted == null);
             Defect defect = misplaced(in.header(), file);
             StateMachine state = defect != null || reader == null ? null : in.load(reader);
             Snapshot snapshot = in.end();
             if (defect != null) {
                 throw defect.failure();
             }
-            return new Loaded(snapshot, state, noted == null ? in.checksums() : null);
+            if (noted == null) {
+                return new Loaded(snapshot, state, in.checksums());
+            }
+            if (!noted.isSameFile(in.checksums())) {
+                throw new DamagedSnapshotException(0, "has changed since it was verified");
+            }
+            return new Loaded(
+                    new Snapshot(snapshot.point(), noted.bytes(), noted.digest()), state, null);
         } catch (DamagedSnapshotException e) {
             throw damage(file, e).failure();
         } catch (IOException e) {
