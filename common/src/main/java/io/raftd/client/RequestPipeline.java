@@ -117,33 +117,32 @@ final class RequestPipeline {
     /**
      * Performs the driver's steps until the call must wait. Returns whether the call is finished.
      */
+    // The JVM would generate a class for a switch over types, in every call of raftctl.
+    @SuppressWarnings("IfChainToSwitch")
     private boolean advance(PendingCall call, long now) {
         while (!call.finished) {
             RequestStep step = call.driver.next(now);
-            switch (step) {
-                case RequestStep.Wait wait -> {
-                    recheckAt = Math.min(recheckAt, wait.until());
+            if (step instanceof RequestStep.Wait wait) {
+                recheckAt = Math.min(recheckAt, wait.until());
+                return false;
+            } else if (step instanceof RequestStep.Send send) {
+                if (call.policy == RetryPolicy.WRITE && !stampSession(call)) {
+                    blocked.add(call);
+                    recheckAt = Math.min(recheckAt, now + TICK);
                     return false;
                 }
-                case RequestStep.Send send -> {
-                    if (call.policy == RetryPolicy.WRITE && !stampSession(call)) {
-                        blocked.add(call);
-                        recheckAt = Math.min(recheckAt, now + TICK);
-                        return false;
-                    }
-                    send(call, connectionTo(send.to()), now);
-                }
-                case RequestStep.Dial dial -> {
-                    routes.dialing(dial.to(), now);
-                    dial(dial.to());
-                }
-                case RequestStep.Redial redial -> redial(connectionTo(redial.to()), now);
-                case RequestStep.Renew _ -> {
-                    // Another write may have replaced the expired session already.
-                    session = session == call.session ? null : session;
-                    call.session = null;
-                }
-                default -> finish(call);
+                send(call, connectionTo(send.to()), now);
+            } else if (step instanceof RequestStep.Dial dial) {
+                routes.dialing(dial.to(), now);
+                dial(dial.to());
+            } else if (step instanceof RequestStep.Redial redial) {
+                redial(connectionTo(redial.to()), now);
+            } else if (step instanceof RequestStep.Renew) {
+                // Another write may have replaced the expired session already.
+                session = session == call.session ? null : session;
+                call.session = null;
+            } else {
+                finish(call);
             }
         }
         return true;

@@ -33,7 +33,8 @@ class ShellPromptTest {
                 List.of(node),
                 List.of(),
                 ClusterView.LAG_BY_TIME,
-                false);
+                false,
+                new ClusterView.Memo());
         assertThat(ShellPrompt.of(view, false)).endsWith(" n1\\x1b[2J%%N\\x0a healthy> ");
     }
 

@@ -2,7 +2,6 @@ package io.raftctl.cluster.diagnosis;
 
 import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.cluster.view.NodeView;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -45,19 +45,20 @@ public final class Causes {
     }
 
     private void add(Finding finding) {
-        Stream<Cause> explaining = found.stream()
-                .filter(cause ->
-                        cause.findings().stream().anyMatch(each -> explains(each, finding)));
-        Optional<Cause> cause = explaining
-                .min(Comparator.comparing(each -> !isCuredWith(each, finding)))
-                .or(() -> found.stream()
-                        .filter(each -> areAlike(each.root(), finding))
+        Optional<Integer> place = places().filter(i ->
+                        found.get(i).findings().stream().anyMatch(each -> explains(each, finding)))
+                .min(Comparator.comparing(i -> !isCuredWith(found.get(i), finding)))
+                .or(() -> places().filter(i -> areAlike(found.get(i).root(), finding))
                         .findFirst());
-        if (cause.isPresent()) {
-            found.set(found.indexOf(cause.get()), cause.get().with(finding));
+        if (place.isPresent()) {
+            found.set(place.get(), found.get(place.get()).with(finding));
         } else {
             found.add(new Cause(view, List.of(finding)));
         }
+    }
+
+    private Stream<Integer> places() {
+        return IntStream.range(0, found.size()).boxed();
     }
 
     /**

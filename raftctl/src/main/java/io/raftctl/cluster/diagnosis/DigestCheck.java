@@ -26,7 +26,20 @@ import org.jspecify.annotations.Nullable;
  * if they come from different polls.
  */
 final class DigestCheck {
-    private record Replica(String name, @Nullable String disk) {}
+    /** It spells out equals and hashCode, because the JVM links its own slowly. */
+    private record Replica(String name, @Nullable String disk) {
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Replica that
+                    && name.equals(that.name)
+                    && Objects.equals(disk, that.disk);
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(name, disk);
+        }
+    }
 
     /** The digests by log index, and then by replica. */
     private final TreeMap<Long, Map<Replica, Long>> digests = new TreeMap<>();

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param removed the replicas removed from the cluster, oldest first
  * @param maxLag the number of entries by which a voter may lag, or {@link #LAG_BY_TIME}
  * @param alone whether this is the view of a single node, which ignores the other members
+ * @param memo a new one for each view
  */
 public record ClusterView(
         @Nullable UUID clusterId,
@@ -50,7 +51,8 @@ public record ClusterView(
         List<NodeView> nodes,
         List<Removed> removed,
         long maxLag,
-        boolean alone) {
+        boolean alone,
+        Memo memo) {
     /**
      * As a limit on the lag, this asks only that a voter keeps up in time. If the leader does not
      * measure that, the limit is {@link #DEFAULT_MAX_LAG} entries.
@@ -79,6 +81,25 @@ public record ClusterView(
             @Nullable String conflict,
             Past past) {
         public static final Probes NONE = new Probes(null, false, null, Past.UNKNOWN);
+    }
+
+    /**
+     * The answers that a view has computed, because a diagnosis asks for them many times. They are
+     * immutable, so threads that race only compute them twice. They play no part in equality.
+     */
+    public static final class Memo {
+        private @Nullable Availability availability;
+        private @Nullable Voters<NodeView> voters;
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Memo;
+        }
+
+        @Override
+        public int hashCode() {
+            return 0;
+        }
     }
 
     public ClusterView {
@@ -121,7 +142,12 @@ public record ClusterView(
     }
 
     public Availability availability() {
-        return Availability.of(this);
+        Availability known = memo.availability;
+        if (known == null) {
+            known = Availability.of(this);
+            memo.availability = known;
+        }
+        return known;
     }
 
     /** Returns whether the statuses or a failed read show that requests fail. */
@@ -179,7 +205,8 @@ public record ClusterView(
                 nodes,
                 removed,
                 maxLag,
-                alone);
+                alone,
+                new Memo());
     }
 
     /** Returns whether any node answered. */
@@ -349,7 +376,12 @@ public record ClusterView(
 
     /** Returns the voters, for the rule that decides whether they can commit. */
     public Voters<NodeView> voters() {
-        return new ReplicationHealth(this, LAG_BY_TIME).voters();
+        Voters<NodeView> known = memo.voters;
+        if (known == null) {
+            known = new ReplicationHealth(this, LAG_BY_TIME).voters();
+            memo.voters = known;
+        }
+        return known;
     }
 
     /**

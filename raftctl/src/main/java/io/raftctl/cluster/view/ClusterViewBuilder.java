@@ -34,12 +34,36 @@ import org.jspecify.annotations.Nullable;
  * and the members.
  */
 final class ClusterViewBuilder {
+    // These records spell out equals and hashCode, because the JVM links its own slowly.
+
     /** The identity of a member: its node id and the disk that holds its log. */
-    private record Replica(String node, ByteString disk) {}
+    private record Replica(String node, ByteString disk) {
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Replica that
+                    && node.equals(that.node)
+                    && disk.equals(that.disk);
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(node, disk);
+        }
+    }
 
     private record Claim(long term, String leader) {
         Claim(Status status) {
             this(status.getTerm(), status.getLeader());
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Claim that && term == that.term && leader.equals(that.leader);
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(term, leader);
         }
     }
 
@@ -104,7 +128,8 @@ final class ClusterViewBuilder {
                 builder.nodes,
                 builder.removed(),
                 maxLag,
-                true);
+                true,
+                new ClusterView.Memo());
     }
 
     private List<Status> statuses() {
@@ -238,7 +263,8 @@ final class ClusterViewBuilder {
                 nodes,
                 removed(),
                 maxLag,
-                false);
+                false,
+                new ClusterView.Memo());
         return configuration.getVotersCount() == 0 ? bare : bare.with(bare.probes(), quorum(bare));
     }
 

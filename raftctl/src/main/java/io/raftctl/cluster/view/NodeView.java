@@ -6,6 +6,8 @@ import io.raftd.names.MemberState;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Advice;
 import io.raftd.text.HostPort;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -206,6 +208,31 @@ public record NodeView(
     /** Returns the node's id, or its address if the id is unknown. */
     public String name() {
         return id == null ? address : id;
+    }
+
+    /** Starts with the identity, which usually decides. The JVM links its own method slowly. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return this == other
+                || other instanceof NodeView that
+                        && Objects.equals(id, that.id)
+                        && address.equals(that.address)
+                        && Objects.equals(diskId, that.diskId)
+                        && details().equals(that.details());
+    }
+
+    private List<@Nullable Object> details() {
+        return Arrays.asList(
+                membership,
+                status,
+                error,
+                progress,
+                transfer,
+                clock,
+                contact,
+                witness,
+                inPlace,
+                advice);
     }
 
     /** Hashes only the identity, because a status is large. */

@@ -197,7 +197,8 @@ class GarbageTest {
                 nodes,
                 List.of(),
                 ClusterView.LAG_BY_TIME,
-                false);
+                false,
+                new ClusterView.Memo());
     }
 
     private static NodeView nameless(String address) {
