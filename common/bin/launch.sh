@@ -325,6 +325,8 @@ raftctl_flags="$raftctl_flags -XX:-UsePerfData"
 # Map the archive at its original address if possible, because relocating it takes 4 ms. raftd keeps
 # the random address as a defence, because it runs for long and accepts connections.
 raftctl_flags="$raftctl_flags -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
+# The archive has no profiles, so the thread that would replay them only costs time.
+raftctl_flags="$raftctl_flags -XX:-AOTReplayTraining"
 # Send the thread dump after a SIGQUIT to stderr, because stdout carries data.
 raftctl_flags="$raftctl_flags -XX:+DisplayVMOutputToStderr"
 # The client for etcd uses Netty.
@@ -374,8 +376,12 @@ archives_fit() {
     stamped "$1/java" "$java_home/bin/java" && stamped "$1/jars" "$run/lib/raftd.jars"
 }
 
+# Succeeds if the archive $1 still has the time of its creation. The JVM may crash on a damaged one,
+# and its own check would add 30 ms to every start.
+is_unchanged() { [ -e "$1.time" ] && stamped "$1" "$1"; }
+
 # Succeeds if directory $1 has an archive of program $2 that fits.
-has_archive() { [ -e "$1/$2.aot" ] && archives_fit "$1"; }
+has_archive() { is_unchanged "$1/$2.aot" && archives_fit "$1"; }
 
 # An archive holds code, so root must not use the home of the user who ran sudo. That user could
 # make the cache a link to a directory that root owns, such as /tmp.
@@ -397,7 +403,8 @@ find_archives() {
     done
     [ -O "$user_cache" ] || return
     for archives in "$user_cache/$digest"-*; do
-        [ -O "$archives" ] && has_archive "$archives" "$program" && return
+        [ -O "$archives" ] && [ -O "$archives/$program.aot" ] &&
+            has_archive "$archives" "$program" && return
     done
     return 1
 }
@@ -411,6 +418,28 @@ find_archive() {
     # Naming a missing archive would also turn off the one that comes with Java.
     [ ! -e "$archives/$program.aot" ] || archive=-XX:AOTCache=$archives/$program.aot
 }
+
+# Succeeds if this user owns directory $1, or else the nearest existing one above it.
+# shellcheck disable=SC3067
+owns() { if [ -e "$1" ]; then [ -O "$1" ]; else [ -n "${1%/*}" ] && owns "${1%/*}"; fi; }
+
+# Has raftctl's archive created in the user's cache, for later commands. The process that does so is
+# not the command's child, and gets neither its streams nor its settings. Its log stays only if it
+# fails, and then prevents further attempts for a day. The training needs about 1 GiB, which it must
+# not take from a node in the same container.
+create_archive_later() (
+    case $user_cache in /*) ;; *) exit ;; esac
+    log=$user_cache/training.log runtime=$(readlink -f "$java_home")
+    find_memory
+    [ "${limit:-$memory}" -ge 3072 ] && ! [ -L "$user_cache" ] && owns "${user_cache%/*}" &&
+        owns "$user_cache" && [ -z "$(find "$log" -mtime -1)" ] && umask 077 &&
+        mkdir -p "$user_cache" && cd "$user_cache" && : >"$log" || exit
+    # The pause lets a short command finish first.
+    # shellcheck disable=SC2016 # the inner shell expands them
+    env -i PATH="$PATH" JAVA_HOME="$runtime" \
+        nice -n 19 /bin/sh -c 'trap "" HUP; sleep 2; "$1" "$2" raftctl && rm -f training.log' \
+        - "$root/libexec/cache" "$user_cache" >>"$log" 2>&1 &
+) </dev/null >/dev/null 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
 
 # Somebody waits for this build, so it leaves out the client's jar and the daemon's archive.
 run_maven() {

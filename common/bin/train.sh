@@ -42,7 +42,9 @@ await_ready() {
 }
 
 # Succeeds if the archive of program $1 is yet to be created.
-lacks() { [ ! -e "$archives/$1.aot" ] && { [ "$1" = raftctl ] || [ -n "$with_raftd_archive" ]; }; }
+lacks() {
+    ! is_unchanged "$archives/$1.aot" && { [ "$1" = raftctl ] || [ -n "$with_raftd_archive" ]; }
+}
 
 # recording PROGRAM: prints the JVM flag that records what PROGRAM loads, if it lacks its archive.
 recording() { ! lacks "$1" || echo "-XX:AOTCacheOutput=$work/$1.aot"; }
@@ -124,8 +126,8 @@ train() {
     stop_nodes
 }
 
-# stamp NAME FILE: records that the archives were created with FILE.
-stamp() { touch -r "$2" "$archives/$1.time" && ln -sf "$2" "$archives/$1"; }
+# stamp NAME FILE: records FILE as it is now. A relative path starts at the archives.
+stamp() (cd "$archives" && touch -r "$2" "$1.time" && ln -sf "$2" "$1")
 
 # create_archives DIR [loaded]: creates the archives that DIR lacks, or that do not fit. Fails if it
 # could not create all.
@@ -137,7 +139,11 @@ create_archives() {
     lacks raftctl || lacks raftd || return 0
     train
     for name in raftctl raftd; do
-        ! lacks $name || mv "$work/$name.aot" "$archives" 2>>"$work/log" || return
+        lacks $name || continue
+        # Without an fsync, a power failure could leave a stamped archive with holes.
+        sync "$work/$name.aot" 2>/dev/null || :
+        mv "$work/$name.aot" "$archives" 2>>"$work/log" || return
+        touch -r "$archives/$name.aot" "$archives/$name.aot.time"
     done
     stamp jars "$run/lib/raftd.jars"
     stamp java "$(readlink -f "$java_home/bin/java")"

@@ -4,7 +4,8 @@ ARG BASE=debian:stable-slim
 
 FROM $BASE AS unpacked
 ADD raftd-*-linux-*.tar.gz /opt/
-RUN mv /opt/raftd-* /opt/raftd
+# The image gets the start-up archives of both programs below.
+RUN mv /opt/raftd-* /opt/raftd && rm -f /opt/raftd/raftctl.aot
 
 FROM $BASE
 COPY --from=unpacked /opt/raftd /opt/raftd

@@ -17,6 +17,9 @@ class StartUpCacheIT {
     /** A verb that the training run omits loads 100 to 800 classes from outside the cache. */
     private static final int MOST_UNCACHED = 70;
 
+    /** Is in the name of each class that the JVM generates. */
+    private static final String GENERATED = "/0x";
+
     @RegisterExtension
     private final OperatedCluster daemons = new OperatedCluster();
 
@@ -47,16 +50,54 @@ class StartUpCacheIT {
         }
     }
 
+    /**
+     * Each class costs up to a few milliseconds. The limits leave a little space above today's
+     * numbers. {@code -Djava.lang.invoke.MethodHandle.TRACE_METHOD_LINKAGE=true} shows which code
+     * makes the JVM generate a class.
+     */
+    @Test
+    void everydayVerbsGenerateFewClassesAndLoadHardlyAnyFromJars() throws IOException {
+        daemons.bootstrap(1);
+        daemons.awaitHealthy();
+        classesOutsideTheCache("kv put greeting hello");
+
+        assertThat(classesOutsideTheCache("kv get greeting"))
+                .noneMatch(line -> line.contains(GENERATED) || line.contains(".jar"))
+                .hasSizeLessThanOrEqualTo(6);
+        assertThat(classesOutsideTheCache("status")).hasSizeLessThanOrEqualTo(16);
+    }
+
+    @Test
+    void versionNamesTheCacheOnlyIfJavaUsesIt() {
+        assertThat(version("")).containsPattern("\nstart-up archive: /.*/raftctl.aot\n");
+        assertThat(version("-Xshare:auto")).endsWith("archive: none\n");
+        assertThat(version("-XX:-UseCompressedOops")).contains("none, because Java has refused /");
+    }
+
+    private String version(String flags) {
+        return Launchers.raftctl(
+                        Launchers.ROOT,
+                        Map.of("RAFTCTL_JAVA_OPTS", flags),
+                        List.of("version", "-o", "wide"))
+                .out();
+    }
+
+    /** Leaves out the classes that the JVM generates, which no cache can hold. */
     private List<String> uncachedClasses(String verb) throws IOException {
+        return classesOutsideTheCache(verb).stream()
+                .filter(line -> !line.contains(GENERATED))
+                .toList();
+    }
+
+    private List<String> classesOutsideTheCache(String verb) throws IOException {
         Path log = Files.createTempFile(daemons.directory(), "classes", ".log");
         Map<String, String> environment = new HashMap<>(daemons.environment());
         environment.put("RAFTCTL_JAVA_OPTS", "-Xlog:class+load:file=" + log + ":none:filecount=0");
         Ended ended = Launchers.raftctl(Launchers.ROOT, environment, List.of(verb.split(" ")));
         // The doctor may find a problem with this machine.
         assertThat(ended.exit()).as(ended.err()).isIn(0, verb.equals("doctor") ? 5 : 0);
-        // A class-data archive cannot hold the classes that the JVM generates, such as lambdas.
         return Files.readAllLines(log).stream()
-                .filter(line -> !line.contains("shared objects file") && !line.contains("/0x"))
+                .filter(line -> !line.contains("shared objects file"))
                 .toList();
     }
 }

@@ -1,6 +1,7 @@
 package io.raftctl.house;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.raftd.testing.Ended;
@@ -8,11 +9,15 @@ import io.raftd.testing.Subprocess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests when the launcher scripts create start-up archives (the JVM's ahead-of-time caches), and
@@ -85,7 +90,7 @@ class ArchivesIT {
     }
 
     @Test
-    void anotherJavaGetsItsArchivesOnlyOnRequest() throws Exception {
+    void checkoutCreatesArchivesForAnotherJavaOnlyOnRequest() throws Exception {
         checkout.java("jvm/other", "26", JAVA);
 
         assertUserCreatesArchives();
@@ -124,6 +129,106 @@ class ArchivesIT {
     }
 
     @Test
+    void rootLoadsNoArchiveOfAnotherUserFromItsOwnCache() throws Exception {
+        assumeTrue(Files.getAttribute(machine, "unix:uid").equals(0), "only root can chown");
+        checkout.java("jvm/other", "26", JAVA);
+        assertUserCreatesArchives();
+
+        Files.setAttribute(archiveOf(CTL), "unix:uid", 65534);
+
+        assertThat(checkout.run(CTL).out()).isNotEmpty().doesNotContain(FLAG);
+    }
+
+    @Test
+    void archiveThatWasWrittenToIsIgnoredAndReplaced() throws Exception {
+        Path archive = archiveOf(CTL);
+        Files.writeString(archive, "damage");
+        // A file system may keep only whole seconds.
+        Files.setLastModifiedTime(archive, FileTime.from(Instant.now().plusSeconds(2)));
+
+        assertThat(checkout.run(CTL).out()).isNotEmpty().doesNotContain(FLAG);
+        publish("false");
+        assertThat(archiveOf(CTL)).content().doesNotContain("damage");
+    }
+
+    @Test
+    void firstCommandsOfAPackageCreateOneArchiveWithoutWaitingForIt() throws Exception {
+        String raftctl = unpack();
+        Path gate = checkout.gate();
+        checkout.java("jvm/other", "26", """
+                case $1 in -XX:AOTCacheOutput=*)
+                    echo "${RAFTCTL_PASSWORD-no password}" >>'%s/trainings'
+                    read -r _ <'%s' ;;
+                esac
+                %s""".formatted(machine, gate, JAVA));
+        checkout.having("cat").with("RAFTCTL_PASSWORD", "secret");
+        checkout.tool("both", "{ \"$1\" & \"$1\"; } 2>&1 3>&1 | cat");
+
+        Ended first = checkout.run(machine + "/bin/both", raftctl);
+
+        assertThat(first.out()).hasLineCount(2).doesNotContain(FLAG);
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> Files.exists(machine.resolve("trainings")));
+        Files.writeString(gate, "\n");
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> Files.notExists(cache.resolve("training.log")));
+        assertThat(archiveOf(raftctl)).startsWith(cache).isNotEmptyFile();
+        assertThat(machine.resolve("trainings")).hasContent("no password");
+    }
+
+    @Test
+    void packageRepeatsNoFailedTrainingOnTheSameDay() throws Exception {
+        String raftctl = unpack();
+        Path log = Files.createDirectories(cache).resolve("training.log");
+        Files.writeString(log, "the disk is full");
+
+        assertThat(checkout.run(raftctl).exit()).isZero();
+
+        assertThat(log).hasContent("the disk is full");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no home", "little memory", "own archive", "another user's cache"})
+    void packageCreatesNoArchiveWith(String obstacle) throws Exception {
+        String raftctl = unpack();
+        switch (obstacle) {
+            case "no home" -> checkout.with("HOME", "");
+            case "little memory" ->
+                Files.writeString(machine.resolve("meminfo"), "MemTotal: 1000000 kB\n");
+            case "own archive" -> checkout.with("RAFTCTL_JAVA_OPTS", "-Xshare:auto");
+            default -> {
+                assumeTrue(
+                        Files.getAttribute(machine, "unix:uid").equals(0), "only root can chown");
+                Files.setAttribute(machine, "unix:uid", 65534);
+                checkout.with("XDG_CACHE_HOME", machine.resolve(".cache"));
+            }
+        }
+
+        Ended ended = checkout.run(raftctl);
+
+        assertThat(ended.exit()).isZero();
+        assertThat(ended.err()).isEmpty();
+        assertThat(cache).doesNotExist();
+    }
+
+    /** Lays out the build like a tar.gz without Java, and returns the path of its raftctl. */
+    private String unpack() throws Exception {
+        Subprocess.of("sh", "-ec", """
+                mkdir -p ../package/bin
+                cp -R raftctl/target/stage/lib raftctl/target/stage/digest ../package
+                cp -R common/bin ../package/libexec
+                cp raftctl/bin/raftctl ../package/bin""").in(checkout.root).succeed();
+        Files.writeString(machine.resolve("meminfo"), "MemTotal: 8000000 kB\n");
+        Files.createFile(machine.resolve("cgroup"));
+        checkout.having("env", "find", "nice");
+        return machine + "/package/bin/raftctl";
+    }
+
+    private Path archiveOf(String program) {
+        return Path.of(checkout.run(program).out().strip().substring(FLAG.length()));
+    }
+
+    @Test
     void rootTrainsInANetworkOfItsOwn() throws Exception {
         Ended trial =
                 Subprocess.of("sh", "-c", "unshare --net ip link set lo up").run();
@@ -157,7 +262,7 @@ class ArchivesIT {
         assertThat(checkout.run("common/bin/cache", cache.toString()).exit()).isZero();
 
         for (String program : List.of(CTL, DAEMON)) {
-            assertThat(Path.of(checkout.run(program).out().strip().substring(FLAG.length())))
+            assertThat(archiveOf(program))
                     .content()
                     .containsSubsequence(
                             "+UnlockDiagnostic", "-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching");
@@ -180,7 +285,7 @@ class ArchivesIT {
                         0,
                         "",
                         "raftd: creating the start-up archives; this can take two minutes\n"));
-        return Path.of(checkout.run(DAEMON).out().strip().substring(FLAG.length()));
+        return archiveOf(DAEMON);
     }
 
     private void assertUserCreatesArchives() throws Exception {

@@ -30,7 +30,10 @@ class PackagesIT {
         network.destroy();
     }
 
-    /** Only the runtime's {@code modules} may differ, in which jlink orders some sets at random. */
+    /**
+     * Only two files may differ: the runtime's {@code modules}, in which jlink orders some sets at
+     * random, and raftctl's start-up archive, which records a run.
+     */
     @Test
     void secondBuildGivesTheSameBytes() throws Exception {
         Path first = BuiltPackages.directory();
@@ -39,8 +42,9 @@ class PackagesIT {
 
         String describe = """
                 grep -E '_all.deb|noarch.rpm|-client-|cdx.json|-[0-9.]+.tar.gz' SHA256SUMS
-                tar -tvf raftd-*-linux-*.tar.gz
-                tar -xOf raftd-*-linux-*.tar.gz --exclude '*/runtime/lib/modules' | sha256sum""";
+                tar -tvf raftd-*-linux-*.tar.gz --exclude '*.aot' | tr -s ' '
+                tar -xOf raftd-*-linux-*.tar.gz --exclude '*/runtime/lib/modules' \\
+                    --exclude '*.aot' | sha256sum""";
         assertThat(Bash.in(second).run(describe)).isEqualTo(Bash.in(first).run(describe));
         assertThat(Bash.in(second).run("sha256sum --check SHA256SUMS")).hasLineCount(11);
     }
@@ -92,8 +96,24 @@ class PackagesIT {
         assertThat(guest.run("raftctl kv get key")).isEqualTo("value");
         guest.run("raftctl playground destroy --yes");
 
-        guest.run("[ ! -e ~/.cache/raftd ]; /opt/raftd-*/libexec/cache ~/.cache/raftd");
+        guest.run("timeout 5m sh -c 'while [ -e ~/.cache/raftd/training.log ]; do sleep 1; done'");
+        assertThat(guest.run("raftctl version -o wide"))
+                .containsPattern("archive: /.*/.cache/raftd/");
+        guest.run("/opt/raftd-*/libexec/cache ~/.cache/raftd");
         assertStartsFromArchives(guest);
+    }
+
+    @Test
+    void tarballWithRuntimeIncludesAnArchiveAndSurvivesItsDamage() throws Exception {
+        Bash machine = network.boot(Debian.BOOKWORM, 1);
+        machine.run("tar -xf /dist/raftd-*-linux-*.tar.gz -C /opt");
+        String version = "HOME= /opt/raftd-*/bin/raftctl version -o wide";
+
+        assertThat(machine.as("nobody").run(version)).contains("archive: /opt/raftd-");
+
+        machine.run(
+                "cd /opt/raftd-*; dd if=/dev/zero of=raftctl.aot seek=9 count=60K conv=notrunc");
+        assertThat(machine.as("nobody").run(version)).hasLineCount(3).endsWith("archive: none");
     }
 
     @Test
