@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -228,11 +229,13 @@ class ArchivesIT {
         return Path.of(checkout.run(program).out().strip().substring(FLAG.length()));
     }
 
-    @Test
-    void rootTrainsInANetworkOfItsOwn() throws Exception {
-        Ended trial =
-                Subprocess.of("sh", "-c", "unshare --net ip link set lo up").run();
-        assumeTrue(trial.exit() == 0, "needs root, unshare and ip");
+    @ParameterizedTest
+    @CsvSource({"0, --net", "1000, --map-root-user --net"})
+    void userTrainsInANetworkOfItsOwn(int user, String options) throws Exception {
+        Ended trial = Subprocess.of("sh", "-c", "unshare " + options + " ip link set lo up")
+                .run();
+        assumeTrue(trial.exit() == 0, "needs ip, and the right to unshare " + options);
+        checkout.tool("id", "echo " + user);
         checkout.tool("unshare", "PATH='" + System.getenv("PATH") + "' exec unshare \"$@\"");
         Path networks = recordNetworksOfNodes();
 
