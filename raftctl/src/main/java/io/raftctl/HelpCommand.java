@@ -10,7 +10,6 @@ import io.raftctl.cli.output.Json;
 import io.raftctl.cli.output.Output;
 import io.raftctl.cli.output.TextPage;
 import io.raftd.protocol.ErrorCode;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -56,12 +55,12 @@ final class HelpCommand extends Verb {
     };
 
     private final Value<List<String>> words = syntax.text(
-                    "VERB", "a verb, or a topic: options, exit-codes or recovery")
+                    "COMMAND", "a command, or a topic: options, exit-codes or recovery")
             .repeatable();
 
     HelpCommand() {
         super(Effect.READS_LOCAL, """
-                Explain a verb, the options or the exit codes
+                Explain a command, the options or the exit codes
                 Run 'raftctl help recovery' to see a list of failures and the command that repairs
                 each one.
                 $ raftctl help kv put

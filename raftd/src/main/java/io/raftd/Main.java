@@ -139,7 +139,7 @@ public final class Main {
             if (startsNoNode && ConfigFile.isReadOnce(invocation.config())) {
                 throw ExitException.usage(
                         "with a JVM agent's port, a restart must read its configuration twice",
-                        "give --config a file");
+                        "pass a file to --config");
             }
             try {
                 new RestartCommand(invocation, options, config, answer).stopIfReplaceable();

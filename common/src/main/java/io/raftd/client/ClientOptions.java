@@ -102,7 +102,7 @@ public record ClientOptions(
         for (Endpoint endpoint : endpoints) {
             if (endpoint.https() && tls == null) {
                 throw new InvalidInputException(
-                        endpoint.withScheme() + " demands TLS, but the options have no CA",
+                        endpoint.withScheme() + " requires TLS, but the options have no CA",
                         "add one with withTls, or leave out https://");
             }
         }

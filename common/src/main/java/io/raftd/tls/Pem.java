@@ -2,7 +2,6 @@ package io.raftd.tls;
 
 import io.raftd.files.FileProblem;
 import io.raftd.text.Phrases;
-
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,7 +52,7 @@ public final class Pem {
     public static Pem read(Path file) throws TlsException {
         if (file.toString().contains("-----")) {
             throw new TlsException(
-                    "the content of a PEM file was given as its name", "give the path of the file");
+                    "the content of a PEM file was given as its name", "pass the path of the file");
         }
         try (InputStream in = Files.newInputStream(file)) {
             return read(in, file.toString());

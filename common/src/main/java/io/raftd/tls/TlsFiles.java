@@ -37,7 +37,7 @@ public record TlsFiles(
         if ((certificate == null) != (key == null)) {
             throw new InvalidInputException(
                     (key == null ? "--key" : "--cert") + " is missing",
-                    "give --cert and --key together");
+                    "pass --cert and --key together");
         }
         if (directory != null) {
             if (key == null

@@ -86,7 +86,7 @@ public final class Globals {
     void addOptionsTo(CommandSpec root) {
         syntax.addTo(root);
         root.addOption(OptionSpec.builder("-h", "--help")
-                .description("show this help, or the help of a verb")
+                .description("show this help, or the help of a command")
                 .scopeType(ScopeType.INHERIT)
                 .type(boolean.class)
                 .usageHelp(true)

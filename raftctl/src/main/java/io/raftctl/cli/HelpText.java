@@ -15,10 +15,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** Lays out the help of a verb (a raftctl command) for a terminal of 80 columns. */
+/** Lays out the help of a command for a terminal of 80 columns. */
 public final class HelpText {
     private static final int WIDTH = 80;
-    private static final String GLOBAL_OPTIONS = "Options of every verb:";
+    private static final String GLOBAL_OPTIONS = "Options of every command:";
 
     private final StringBuilder text = new StringBuilder();
     private final CommandSpec spec;
@@ -67,7 +67,10 @@ public final class HelpText {
     private static String usage(CommandSpec spec, List<String> otherOptions) {
         List<String> words = new ArrayList<>(List.of(spec.qualifiedName()));
         if (spec.userObject() instanceof VerbGroup group) {
-            words.add(group.effect() != Effect.NONE || group.usual() != null ? "[VERB]" : "VERB");
+            words.add(
+                    group.effect() != Effect.NONE || group.usual() != null
+                            ? "[COMMAND]"
+                            : "COMMAND");
         }
         for (PositionalParamSpec argument : spec.positionalParameters()) {
             boolean needsDots =
@@ -157,7 +160,8 @@ public final class HelpText {
         if (globalOptions) {
             options(GLOBAL_OPTIONS, spec.options());
         }
-        paragraph(List.of("More: raftctl help VERB, help options, help exit-codes, help recovery"));
+        paragraph(List.of(
+                "More: raftctl help COMMAND, help options, help exit-codes, help recovery"));
         wrap("Examples: ", String.join(", ", examples(spec)));
     }
 
@@ -182,7 +186,7 @@ public final class HelpText {
         options(
                 "Options:",
                 ownOptions(spec).filter(option -> option.group() == null).toList());
-        paragraph(List.of("For the options of every verb, see raftctl help options."));
+        paragraph(List.of("For the options of every command, see raftctl help options."));
         paragraph(List.of("Examples:"));
         examples(spec).forEach(example -> text.append("  ").append(example).append('\n'));
     }
@@ -196,7 +200,7 @@ public final class HelpText {
                     rows.put(name, summary(verb));
                 }
             }
-            table("Verbs:", rows);
+            table("Commands:", rows);
         }
     }
 

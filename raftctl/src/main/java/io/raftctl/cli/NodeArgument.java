@@ -1,7 +1,6 @@
 package io.raftctl.cli;
 
 import io.raftd.text.Step;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +23,7 @@ public final class NodeArgument {
     public NodeArgument(Syntax syntax, String fallback, String more) {
         parameter =
                 syntax.text("ID", "id or address of the node (default: " + fallback + ")" + more);
-        option = SharedOptions.node(syntax, "another way to give ID");
+        option = SharedOptions.node(syntax, "another way to pass ID");
     }
 
     /** Returns the positional parameter unchecked, or null if there is none or also a --node. */

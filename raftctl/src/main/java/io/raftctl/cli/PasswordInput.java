@@ -78,7 +78,8 @@ public final class PasswordInput {
                     ? editor.readHidden(safe)
                     : askOnTerminal(safe);
             if (answer != null && answer.isEmpty()) {
-                throw Failure.usage("the password is empty").withNext("run again, and type it");
+                throw Failure.usage("the password is empty")
+                        .withNext("run this command again, and type it");
             }
             return answer;
         } catch (InterruptedIOException e) {

@@ -78,7 +78,7 @@ public final class SharedOptions {
     public static Value<Duration> transferStall(Syntax syntax) {
         return stallTimeout(syntax, """
                 fail after this long without progress (default 30s); the total time is unlimited
-                unless you give --timeout
+                unless you pass --timeout
                 """);
     }
 

@@ -183,7 +183,7 @@ public final class TlsOptions {
     /** Fails unless TLS is on, which an address with {@code https://} demands. */
     public void requireFor(String address) {
         if (files() == null) {
-            throw Failure.usage("'" + address + "' demands TLS, but "
+            throw Failure.usage("'" + address + "' requires TLS, but "
                             + (isOff() ? "TLS is off" : "no CA is given"))
                     .withNext("add --tls DIR or --cacert FILE, or leave out https://");
         }

@@ -75,7 +75,7 @@ public final class TypedTime {
                 : ZoneId.systemDefault();
         ZoneOffset offset = zone.getRules().getOffset(Instant.ofEpochMilli(timeMs(nowMs)));
         String local = offset.equals(ZoneOffset.UTC) ? null : Times.withOffset(text, offset);
-        return local == null ? null : "for your local time, give " + new TypedTime(option, local);
+        return local == null ? null : "for your local time, use " + new TypedTime(option, local);
     }
 
     /** Returns the option as it was typed. */

@@ -57,7 +57,7 @@ final class UsageErrors {
         }
         if (e instanceof OverwrittenOptionException twice) {
             return Failure.usage(name(twice.getOverwritten()) + " is given more than once")
-                    .withNext("give it only once");
+                    .withNext("pass it only once");
         }
         if (e.getArgSpec() != null && e.getValue() != null) {
             return invalidValue(e);
@@ -71,7 +71,7 @@ final class UsageErrors {
         }
         if (e instanceof MutuallyExclusiveArgsException
                 || e instanceof MaxValuesExceededException) {
-            return Failure.usage("give only one of these options: " + alternatives())
+            return Failure.usage("use only one of these options: " + alternatives())
                     .withNext(help());
         }
         return verb.userObject() instanceof VerbGroup group
@@ -108,7 +108,7 @@ final class UsageErrors {
 
     static Failure optionBeforeVerb(String option, CommandSpec verb) {
         return verb.optionsMap().containsKey(option)
-                ? Failure.usage(option + " must come after the verb")
+                ? Failure.usage(option + " must come after the command")
                         .withNext(HelpText.usage(verb) + " "
                                 + HelpText.usage(verb.findOption(option)))
                 : Failure.usage(verb.name() + " has no option '" + option + "'")
@@ -118,24 +118,25 @@ final class UsageErrors {
     Failure unknownVerb(String word) {
         List<String> next = new ArrayList<>(ForeignCommands.advice(line, "", this::parses));
         if (!next.isEmpty()) {
-            return failure("no verb '" + ForeignCommands.verbs(line) + "'", next);
+            return failure("no command '" + ForeignCommands.verbs(line) + "'", next);
         }
         next.addAll(new Guesses(line, accepted).forVerb(word));
         if (next.isEmpty()) {
             next.add(help());
         }
         return failure(
-                (verb.parent() == null ? "" : verb.name() + " has ") + "no verb '" + word + "'",
+                (verb.parent() == null ? "" : verb.name() + " has ") + "no command '" + word + "'",
                 next);
     }
 
     private Failure missingVerb(VerbGroup group) {
         return verb.parent() == null
-                ? Failure.usage("a verb is missing")
+                ? Failure.usage("a command is missing")
                         .withNext(
                                 Step.run("status"),
-                                Step.note("to list all verbs:").command("--help"))
-                : Failure.usage(verb.name() + " needs a verb").withNext(Phrases.or(group.names()));
+                                Step.note("to list all commands:").command("--help"))
+                : Failure.usage(verb.name() + " needs a command")
+                        .withNext(Phrases.or(group.names()));
     }
 
     private Failure missingValue(String word) {

@@ -23,7 +23,7 @@ final class VerbExecution {
     /** The line is valid, but ends at a group of verbs. */
     static final class MissingVerb extends ParameterException {
         MissingVerb(CommandLine group) {
-            super(group, "a verb is missing");
+            super(group, "a command is missing");
         }
     }
 

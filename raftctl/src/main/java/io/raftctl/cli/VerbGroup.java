@@ -71,7 +71,7 @@ public abstract class VerbGroup extends Verb {
     protected static final class NameMatcher {
         private final String typed;
         private final Map<String, String> listed = new LinkedHashMap<>();
-        private String heading = "Verbs:";
+        private String heading = "Commands:";
 
         private NameMatcher(String typed) {
             this.typed = typed;

@@ -75,7 +75,7 @@ public record WaitCondition(
         };
     }
 
-    /** A leader that is too busy to give its status counts, because its followers name it. */
+    /** A leader that is too busy to report its status counts, because its followers name it. */
     private static boolean hasLeader(ClusterView view) {
         NodeView leader = view.leader() == null ? null : view.member(view.leader());
         return leader != null && (leader.isReachable() || leader.isBusy());

@@ -58,7 +58,7 @@ public final class DashboardCommand extends Verb {
             """);
     private final Option<Path> replay = syntax.path("--replay FILE", """
             play a recording, which you can pause, step and speed up. If FILE is -, it is read from
-            stdin, and you must also give --once
+            stdin, and you must also pass --once
             """).offline();
 
     public DashboardCommand() {

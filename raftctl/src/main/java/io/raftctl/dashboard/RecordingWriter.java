@@ -56,14 +56,14 @@ final class RecordingWriter implements Closeable {
             return recorder;
         } catch (FileAlreadyExistsException e) {
             throw new Failure(ErrorCode.REFUSED, file + " exists")
-                    .withNext("give --record the name of a new file");
+                    .withNext("set --record to the name of a new file");
         } catch (NoSuchFileException e) {
             throw new Failure(ErrorCode.NOT_FOUND, "the directory of " + file + " does not exist")
                     .withNext("create the directory first");
         } catch (IOException e) {
             throw new Failure(
                             ErrorCode.FAILED, "cannot write " + file + ": " + FileProblem.reason(e))
-                    .withNext("give --record a file in a directory that you can write to");
+                    .withNext("set --record to a file in a directory that you can write to");
         }
     }
 

@@ -54,7 +54,7 @@ final class MemberAddCommand extends Verb {
                 Prints 'unchanged' if the node is already a member with that address and role. Exit
                 code 11 means that the node is a learner, but the change is not complete. Run the
                 same command again to continue.
-                $ raftctl member add n4                              n4 waits to join
+                $ raftctl member add n4                              n4 is waiting to join
                 $ raftctl member add n4 10.0.0.4:7001
                 $ raftctl member add n4=10.0.0.4:7001                the same
                 $ raftctl member add n4 10.0.0.4:7001 --learner      n4 will not vote
@@ -92,7 +92,7 @@ final class MemberAddCommand extends Verb {
         }
         NodeView member = view.member(id);
         if (member == null) {
-            throw Failure.usage("no node " + id + " waits to join, so its address is needed")
+            throw Failure.usage("no node " + id + " is waiting to join, so its address is needed")
                     .withNext(
                             Step.run("member", "add", id, "HOST:PORT"),
                             Step.note("or start it " + ProbedNode.howToStart(view)));

@@ -136,7 +136,7 @@ final class MemberReconfigureCommand extends Verb {
         if (member == null) {
             throw Failure.usage(id + " is not a member, and is not waiting to join")
                     .unchanged()
-                    .withNext("check the id, or give its address: " + id + "=HOST:PORT");
+                    .withNext("check the id, or add its address: " + id + "=HOST:PORT");
         }
         return MemberArguments.address(member.address());
     }

@@ -63,7 +63,7 @@ final class MemberReplaceCommand extends Verb {
                 The new node joins as a learner and catches up. It then replaces the old voter in
                 one step. The old voter can never join again with its old data directory.
                 If a node has lost its disk, start the node with an empty data directory and
-                --join. Then give the node's id as both OLD and NEW. If an earlier successor has
+                --join. Then pass the node's id as both OLD and NEW. If an earlier successor has
                 lost its disk too, it is removed.
                 Asks for confirmation. Prints 'unchanged' if the voter was already replaced. Exit
                 code 11 means that the new node is a learner, but the change is not complete. Run
@@ -93,8 +93,7 @@ final class MemberReplaceCommand extends Verb {
                                 ErrorCode.REFUSED,
                                 old.name() + " is a learner; only a voter can be replaced")
                         .withNext(
-                                Step.note("if it is to go:")
-                                        .command("member", "remove", old.name()),
+                                Step.note("to remove it:").command("member", "remove", old.name()),
                                 Step.note("to add a voter:")
                                         .command(
                                                 "member",

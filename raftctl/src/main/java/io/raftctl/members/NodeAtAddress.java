@@ -3,7 +3,6 @@ package io.raftctl.members;
 import io.raftctl.cli.Failure;
 import io.raftd.protocol.Endpoint;
 import io.raftd.text.TypedText;
-
 import org.jspecify.annotations.Nullable;
 
 /** A node and its address on the command line: {@code ID HOST:PORT} or {@code ID=HOST:PORT}. */
@@ -21,7 +20,7 @@ record NodeAtAddress(String name, @Nullable String addressText) {
         }
         if (address != null) {
             throw Failure.usage("two addresses are given: '" + node + "' and '" + address + "'")
-                    .withNext("give only one");
+                    .withNext("pass only one");
         }
         return new NodeAtAddress(
                 TypedText.strip(node.substring(0, equals)), node.substring(equals + 1));

@@ -107,11 +107,11 @@ record ProbedNode(Endpoint address, Status status) {
             return null;
         }
         if (addresses.size() > 1) {
-            throw Failure.usage("several nodes wait to join as " + id)
+            throw Failure.usage("several nodes are waiting to join as " + id)
                     .withNext("add the address of the right one: " + Phrases.or(addresses));
         }
         if (!globals.format().isJson()) {
-            globals.say(id + " waits to join at " + addresses.getFirst());
+            globals.say(id + " is waiting to join at " + addresses.getFirst());
         }
         return MemberArguments.address(addresses.getFirst());
     }

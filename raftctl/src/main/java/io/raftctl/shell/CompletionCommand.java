@@ -4,7 +4,6 @@ import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -21,7 +20,7 @@ public final class CompletionCommand extends Verb {
     public CompletionCommand() {
         super(Effect.READS_LOCAL, """
                 Print the completion script for your shell
-                The script completes verbs, options and values. To complete the id of a member, the
+                The script completes commands, options and values. To complete a member's id, the
                 script asks the cluster.
                 $ raftctl completion bash
                 $ eval "$(raftctl completion bash)"      in ~/.bashrc

@@ -104,8 +104,7 @@ final class InteractiveShell {
         Thread preparation = new Thread(session::prepare, "completion");
         preparation.setDaemon(true);
         preparation.start();
-        session.say(
-                "Type help for the verbs. Tab completes, Ctrl-C stops a command, Ctrl-D exits.");
+        session.say("Type help for the commands. Tab completes, Ctrl-C stops one, Ctrl-D exits.");
         while (true) {
             session.refresh(PROMPT_WAIT);
             String text;

@@ -9,7 +9,6 @@ import io.raftctl.cli.Verb;
 import io.raftd.files.FileProblem;
 import io.raftd.files.TextFile;
 import io.raftd.protocol.ErrorCode;
-
 import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -25,7 +24,7 @@ public final class ShellCommand extends Verb {
     private final Option<Path> fileParameter =
             syntax.path("FILE", "the script to run; - is standard input");
     private final Option<Path> fileOption =
-            syntax.path("-f --file FILE", "another way to give FILE");
+            syntax.path("-f --file FILE", "another way to pass FILE");
     private final Flag noHistory =
             syntax.flag("--no-history", "do not read or save the command history");
 
@@ -39,7 +38,7 @@ public final class ShellCommand extends Verb {
                 With a file, or if standard input is not a terminal, the shell runs a script. It
                 stops at the first command that fails, and returns the exit code of that command. A
                 script may be UTF-8 or UTF-16, with Unix or Windows line ends.
-                Options that you give to raftctl shell become the defaults for each command. Words
+                Options that you pass to raftctl shell become the defaults for each command. Words
                 are split and quoted as in sh, and # starts a comment. Variables and wildcards are
                 not expanded.
                 $ raftctl shell
@@ -63,7 +62,7 @@ public final class ShellCommand extends Verb {
     protected void run() {
         if (globals().invocation().isNested()) {
             throw Failure.usage("cannot start a shell inside raftctl shell")
-                    .withNext("type a verb such as status, or exit this shell first");
+                    .withNext("type a command such as status, or exit this shell first");
         }
         if (fileParameter.get() != null && fileOption.get() != null) {
             throw Failure.usage("two scripts are given: " + fileOption.get() + " and "

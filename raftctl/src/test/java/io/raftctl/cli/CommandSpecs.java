@@ -62,7 +62,7 @@ public final class CommandSpecs {
             line = line.subcommand();
         }
         if (line.commandSpec().userObject() instanceof VerbGroup) {
-            throw new IllegalArgumentException("a verb is missing after " + words);
+            throw new IllegalArgumentException("a command is missing after " + words);
         }
     }
 

@@ -192,7 +192,8 @@ class GlobalsTest {
 
     @Test
     void anAtSignIsAnOrdinaryCharacter() {
-        assertThat(new Cli().run("help", "@/etc/passwd").err()).contains("no verb '@/etc/passwd'");
+        assertThat(new Cli().run("help", "@/etc/passwd").err())
+                .contains("no command '@/etc/passwd'");
     }
 
     @Test

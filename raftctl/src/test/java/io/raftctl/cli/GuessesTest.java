@@ -108,7 +108,7 @@ class GuessesTest {
 
     /** Another tool's word for a removal leads to ours, because the user has asked for one. */
     private static boolean isGuessed(List<String> typed, String error) {
-        return error.contains("no verb '")
+        return error.contains("no command '")
                 && !String.join(" ", typed)
                         .matches("(delete|remove|rm|leave|compact|(member )?stop)( .*)?");
     }

@@ -115,7 +115,7 @@ class VerbActionRunnerTest {
             actions.perform(new Action.TransferLeadership(null));
             ActionRunner.Answer answer = answer();
             assertThat(answer.planned()).isFalse();
-            assertThat(answer.lines()).containsExactly("n2", "n2 leads now, in term 8");
+            assertThat(answer.lines()).containsExactly("n2", "n2 is now the leader, in term 8");
             actions.perform(new Action.Remove("n3"));
             assertThat(answer().exit()).isZero();
             assertThat(cluster.members(true)).containsExactly("n1", "n2");

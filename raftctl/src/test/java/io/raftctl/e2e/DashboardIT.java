@@ -157,8 +157,8 @@ class DashboardIT {
         tmux.await(screen -> screen.contains("\u25b8[ Transfer ]"));
         tmux.press("Enter");
         List<String> others = cluster.othersThan(leader);
-        String next = leader(tmux.await(screen ->
-                screen.contains(" leads now, in term ") && others.contains(leader(screen))));
+        String next = leader(tmux.await(screen -> screen.contains(" is now the leader, in term ")
+                && others.contains(leader(screen))));
         tmux.press("Escape");
         tmux.await(screen -> !screen.contains("[ Close ]"));
         return next;

@@ -96,7 +96,7 @@ class HabitsIT {
         try (Tmux tmux =
                 new Tmux(daemons.directory(), Map.of("RAFTCTL_ENDPOINTS", daemons.endpoints()))) {
             tmux.line(Launchers.ROOT + "/raftctl/bin/raftctl dashboard --interval 200ms");
-            tmux.await(screen -> screen.contains("waits to join; press A"));
+            tmux.await(screen -> screen.contains("is waiting to join; press A"));
             confirm(tmux, "A", "Add", "n3 is a voter now");
             confirm(tmux, "I", "Install", "n2 has installed");
         }

@@ -69,7 +69,7 @@ class KvVerbsIT {
                 .replacing(
                         "(\"version\":\\d,\"index\":)\\d+,\"time\":\"[^\"]+\"", "$1N,\"time\":T");
         transcript.verify("kv-coordination");
-        assertThat(cli().run("status").out()).contains("; history from revision 5 (");
+        assertThat(cli().run("status").out()).contains("to revision 5 (");
         assertThat(daemons.status()
                         .getAsJsonObject("history")
                         .get("oldestRevision")

@@ -114,7 +114,7 @@ class RelayIT {
             daemons.get("n4").kill();
             assertThat(laptop.run(daemons, "status").out())
                     .contains("n4 is unreachable: connection refused")
-                    .doesNotContain("waits to join");
+                    .doesNotContain("is waiting to join");
         }
     }
 

@@ -94,7 +94,7 @@ class LogSearchTest {
     void warnsWhereTheLocalZoneReadsATimeDifferently() {
         Cli tokyo = cluster.cli().with("TZ", "Asia/Tokyo");
         assertThat(show(tokyo, "--since 07:30").err())
-                .contains("15h3m ago; for your local time, give --since '07:30+09:00'");
+                .contains("15h3m ago; for your local time, use --since '07:30+09:00'");
         Result local = show(tokyo, "--since 07:30+09:00");
         assertThat(local.err()).isEmpty();
         assertThat(indexes(local)).containsExactly(22, 23, 24, 25);

@@ -566,7 +566,7 @@ class MemberAddCommandTest {
         waiting(asN4(n4), asN4(twin));
         refused(cli.run(words), 2, "several nodes", n4.address(), twin.address());
         waiting(asN4(n4));
-        assertThat(cli.run(words).err()).contains("waits to join at " + n4.address());
+        assertThat(cli.run(words).err()).contains("is waiting to join at " + n4.address());
         assertThat(cluster.members(true)).contains("n4");
         assertThat(cluster.cli().run("member", "add", "n4").out()).isEqualTo("unchanged\n");
     }

@@ -109,7 +109,7 @@ final class Programs {
                     case "DIR|FILE|HOST:PORT", "CMD" -> ValueCompletion.FILES;
                     case "CONTEXT" -> ValueCompletion.CONTEXTS;
                     case "COND" -> ValueCompletion.CONDITIONS;
-                    case "VERB" -> ValueCompletion.UNKNOWN;
+                    case "COMMAND" -> ValueCompletion.UNKNOWN;
                     case "ACCESS" -> ValueCompletion.words(List.of("read", "write", "readwrite"));
                     case "SHELL" -> ValueCompletion.words(SHELLS);
                     default -> common(path, arg);

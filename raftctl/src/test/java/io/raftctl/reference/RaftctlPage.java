@@ -114,12 +114,12 @@ final class RaftctlPage {
     static String page() {
         CommandSpec root = CommandSpecs.all();
         Roff page = new Roff("raftctl", 1, CommandPage.summary(root));
-        page.section("SYNOPSIS").synopsis("raftctl VERB [OPTIONS]");
+        page.section("SYNOPSIS").synopsis("raftctl COMMAND [OPTIONS]");
         page.section("DESCRIPTION")
                 .paragraph("raftctl manages a cluster of `raftd`(8) nodes, which serve a"
                         + " replicated key-value store. You only need to give the address"
                         + " of one node. raftctl learns the other members from that node"
-                        + " and finds the leader. Some verbs can also read the data"
+                        + " and finds the leader. Some commands can also read the data"
                         + " directory of a stopped node.")
                 .paragraph("Results go to standard output. Questions, progress and errors go "
                         + "to standard error. In a script, use `-o json` or `-o jsonl` and "
@@ -137,13 +137,13 @@ final class RaftctlPage {
                 .paragraph("When something is broken, start with `raftctl doctor` or `raftctl "
                         + "help recovery`.");
         page.section("OPTIONS")
-                .paragraph("These options work with every verb (subcommand). You can put them"
-                        + " before or after the verb. An option overrides its environment"
+                .paragraph("These options work with every command. You can put them"
+                        + " before or after the command. An option overrides its environment"
                         + " variable.");
         CommandPage.options(page, root.options().stream());
         page.paragraph("For `wait` and `playground up`, the default of `--timeout` is 60s"
                 + " instead of 5s, and for `restart` it is 5m."
-                + " Verbs that wait for a node to catch up have no time"
+                + " Commands that wait for a node to catch up have no time"
                 + " limit by default.");
         page.section("VERBS");
         root.subcommands().values().forEach(verb -> verb(page, verb));

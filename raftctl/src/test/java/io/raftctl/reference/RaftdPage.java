@@ -58,18 +58,17 @@ final class RaftdPage {
                         + " until `--autopilot` adds it. Once"
                         + " a data directory belongs to a cluster, neither `--bootstrap`"
                         + " nor `--join` can move the directory to another cluster.")
-                .paragraph(
-                        "Without a verb, the node runs in the foreground. `raftd start` runs it in"
-                                + " the background, and succeeds if it already"
-                                + " runs with the same id and"
-                                + " address. `raftd stop` sends SIGTERM to the"
-                                + " node that holds the data"
-                                + " directory, and waits for its end, by default for 60 seconds. It"
-                                + " succeeds if no node runs, and exits with"
-                                + " status 64 if the node stays. It exits with status 2 if"
-                                + " `--data` or `--config` leads to no node's data, but a running"
-                                + " node was started with the same words. The message names that"
-                                + " node's process, and the `--data` that stops it.")
+                .paragraph("By default, the node runs in the foreground. `raftd start` runs it in"
+                        + " the background, and succeeds if it already"
+                        + " runs with the same id and"
+                        + " address. `raftd stop` sends SIGTERM to the"
+                        + " node that holds the data"
+                        + " directory, and waits for its end, by default for 60 seconds. It"
+                        + " succeeds if no node runs, and exits with"
+                        + " status 64 if the node stays. It exits with status 2 if"
+                        + " `--data` or `--config` leads to no node's data, but a running"
+                        + " node was started with the same options. The message names that"
+                        + " node's process, and the `--data` that stops it.")
                 .paragraph("`raftd restart` takes the options of `raftd start`. It leaves the node"
                         + " running if they are invalid, or if the node was not started by"
                         + " `raftd start` and the same user.")

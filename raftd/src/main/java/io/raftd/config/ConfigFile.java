@@ -88,7 +88,7 @@ public final class ConfigFile {
             }
             throw ExitException.usage(
                     "cannot read " + file + ": " + FileProblem.reason(e),
-                    "give --config a TOML file that " + System.getProperty("user.name")
+                    "set --config to a TOML file that " + System.getProperty("user.name")
                             + " can read");
         }
     }
@@ -195,7 +195,7 @@ public final class ConfigFile {
     private static InvalidInputException unknownKey(String key) {
         if (Flags.DETACH.equals("--" + key)) {
             return new InvalidInputException(
-                    "detach is not a setting of the file", "give --detach on the command line");
+                    "detach is not a setting of the file", "pass --detach on the command line");
         }
         Setting similar = Setting.similarTo(key);
         return new InvalidInputException(

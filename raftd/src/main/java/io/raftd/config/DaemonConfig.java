@@ -103,8 +103,7 @@ public record DaemonConfig(
                             .toList(),
                     autopilot,
                     Advice.of(
-                            "--bootstrap " + mismatch
-                                    + ", so it forms no cluster and waits to join one",
+                            "--bootstrap " + mismatch + ", so it can only join an existing cluster",
                             "for a new cluster, put " + self + " into the list of every node"));
         }
 

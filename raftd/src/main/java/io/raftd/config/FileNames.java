@@ -69,7 +69,7 @@ final class FileNames {
         boolean first = path.startsWith(name);
         if (!TypedText.strip(name).equals(name) || !TerminalText.escape(name).equals(name)) {
             throw new InvalidInputException(
-                    quoted + " has a stray blank or an invisible character", "remove it");
+                    quoted + " has a stray space or an invisible character", "remove it");
         }
         if (first && path.matches("[A-Za-z]+:[/\\\\].*")) {
             throw new InvalidInputException(

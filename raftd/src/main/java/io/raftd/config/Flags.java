@@ -330,7 +330,7 @@ public final class Flags {
         return format.equalsIgnoreCase("json");
     }
 
-    /** Returns the value of a flag. The flag may come before or after the verb. */
+    /** Returns the value of a flag. The flag may come before or after the command. */
     private static @Nullable String value(ParseResult parsed, String flag) {
         String after = parsed.hasSubcommand() ? value(parsed.subcommand(), flag) : null;
         if (!parsed.hasMatchedOption(flag)) {
@@ -358,7 +358,7 @@ public final class Flags {
 
     private static ExitException repeated(String flag) {
         return ExitException.usage(
-                flag + " is given twice", "give it once, with commas between the items of a list");
+                flag + " is given twice", "pass it once, with commas between the items of a list");
     }
 
     private static Duration timeout(String text) {
@@ -372,7 +372,7 @@ public final class Flags {
     private static @Nullable Long pid(@Nullable String text) {
         if (text != null && !text.matches("[1-9]\\d{0,8}")) {
             throw ExitException.usage(
-                    PID + ": '" + text + "' is not a process id", "give a number, or --data DIR");
+                    PID + ": '" + text + "' is not a process id", "pass a number, or --data DIR");
         }
         return text == null ? null : Long.valueOf(text);
     }

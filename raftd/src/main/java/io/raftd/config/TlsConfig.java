@@ -120,7 +120,7 @@ public record TlsConfig(
         if ((certificate == null) != (key == null)) {
             throw ExitException.usage(
                     (key == null ? "--peer-key" : "--peer-cert") + " is missing",
-                    "give --peer-cert and --peer-key together");
+                    "pass --peer-cert and --peer-key together");
         }
         return key == null
                 ? new TlsFiles(ca, shared.certificate(), shared.key())
@@ -172,7 +172,7 @@ public record TlsConfig(
         return options.find(setting, text -> {
             if (text.contains("-----")) {
                 throw new InvalidInputException(
-                        "the value is the content of a PEM file", "give the path of the file");
+                        "the value is the content of a PEM file", "pass the path of the file");
             }
             return options.path(setting);
         });

@@ -29,7 +29,7 @@ public final class DataPathProblem {
         }
         return Advice.of(
                 "--data " + data + " cannot be used: " + FileProblem.reason(data, e),
-                "give --data a directory that raftd can write to");
+                "set --data to a directory that raftd can write to");
     }
 
     private static Advice denied(Path data, Path file) {
@@ -119,6 +119,6 @@ public final class DataPathProblem {
         return Advice.of(
                 config.data() + " is not a raftd data directory and holds other files: " + names
                         + (more > 0 ? " and " + more + " more" : ""),
-                "move them away, or give --data an empty directory");
+                "move them away, or set --data to an empty directory");
     }
 }

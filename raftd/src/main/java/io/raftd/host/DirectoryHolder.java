@@ -53,7 +53,7 @@ record DirectoryHolder(
                 throw new ExitException(
                         ExitCode.IN_USE,
                         data + " has hard links to the directory of " + owner.get(),
-                        "give --data that directory, or a copy without hard links");
+                        "set --data to that directory, or a copy without hard links");
             }
             RunState state = owner.isEmpty() ? null : stateOf(owner.get(), content);
             return new DirectoryHolder(data, file, false, owner.orElse(null), state);

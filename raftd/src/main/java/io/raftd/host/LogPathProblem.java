@@ -39,6 +39,6 @@ public final class LogPathProblem {
     public static Advice unwritable(Path file, String reason) {
         return Advice.of(
                 "cannot write messages to " + file + ": " + reason,
-                "give --log-file a file in a directory that raftd can write to");
+                "set --log-file to a file in a directory that raftd can write to");
     }
 }

@@ -219,7 +219,7 @@ public final class NodeLookup {
 
     /**
      * Returns {@link #nobody}, with a next step if the words lead to no node's data, but a running
-     * node was started with the same words. That node may be meant, or belong to another cluster.
+     * node was started with the same options. That node may be meant, or belong to another cluster.
      */
     Advice absence() throws IOException {
         if (invocation.pid() != null || Files.exists(data().resolve(Identity.FILE))) {
@@ -242,7 +242,7 @@ public final class NodeLookup {
         return steps.isEmpty()
                 ? Advice.of(nobody())
                 : Advice.of(
-                        nobody() + ", but a running node was started with the same words",
+                        nobody() + ", but a running node was started with the same options",
                         steps.toArray(String[]::new));
     }
 
@@ -254,6 +254,6 @@ public final class NodeLookup {
                         + FileProblem.reason(cause),
                 cause instanceof AccessDeniedException
                         ? AS_OWNER
-                        : "give --data the node's directory");
+                        : "set --data to the node's directory");
     }
 }

@@ -32,7 +32,7 @@ record ReloadOptions(Flags.Invocation command, NodeCommandLine node) {
                     "the node was not started with " + file + ", and so does not read it",
                     own == null
                             ? "restart the node with --config " + ShellWord.of(file)
-                            : "edit " + own + ", and give --config that file");
+                            : "edit " + own + ", and pass that file to --config");
         }
         Advice refusal = refusal(Setting.LEADER_PRIORITY, DaemonConfig::leaderPriority);
         if (refusal == null) {

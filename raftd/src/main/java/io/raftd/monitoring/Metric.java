@@ -7,7 +7,7 @@ import java.util.Locale;
  * that has been released. Add a new metric instead, and keep the old metric.
  */
 enum Metric {
-    RAFTD_BUILD_INFO("Always 1. The labels give the release and the node id."),
+    RAFTD_BUILD_INFO("Always 1. The labels hold the release and the node id."),
     RAFTD_CLUSTER_INFO("Always 1. The label gives the id of the node's cluster."),
     RAFTD_HAS_LEADER("1 if this node knows a leader, otherwise 0."),
     RAFTD_IS_LEADER("1 if this node leads, otherwise 0."),

@@ -271,7 +271,8 @@ final class Bootstrap {
                 && heard.size() + 1 == list.size()
                 && areAllMissed(greetAt)) {
             return Advice.of(
-                    "the cluster at " + caller + " misses a member at each address in --bootstrap",
+                    "the cluster at " + caller
+                            + " has a missing member at each address in --bootstrap",
                     "restart these nodes with --join " + caller,
                     "for a new cluster, remove those members there or stop that cluster, and"
                             + " restart these nodes");

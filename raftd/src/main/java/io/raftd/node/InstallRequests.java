@@ -11,7 +11,6 @@ import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.text.Step;
-
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -69,7 +68,7 @@ final class InstallRequests {
             refuse(
                     request,
                     Reason.UNSAFE,
-                    peer.node() + " leads, so the snapshot would be its own",
+                    peer.node() + " is the leader, so there is nothing to install",
                     Step.run("leader", "transfer"));
         } else if (!raft.diskSpace().blocking().isEmpty()) {
             refuse(request, Reason.NO_SPACE, "the log has no space", Step.run("doctor"));

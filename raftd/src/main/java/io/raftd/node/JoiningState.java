@@ -193,7 +193,7 @@ final class JoiningState {
             return status == null ? bootstrap.hint() : status;
         }
         Advice next = status == null
-                ? Advice.of("the autopilot waits for a leader to answer", Step.run("doctor"))
+                ? Advice.of("the autopilot is waiting for a leader to answer", Step.run("doctor"))
                 : status;
         return next.about(damage.defect() + "; " + next.problem());
     }

@@ -6,7 +6,6 @@ import io.raftd.raft.model.Member;
 import io.raftd.text.Advice;
 import io.raftd.text.HostPort;
 import io.raftd.text.Step;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +55,7 @@ final class OwnAddress {
                 Advice.of(
                         id + " has no leader: it runs at " + address
                                 + ", but its cluster has it at " + recorded.address(),
-                        Step.note("if it has moved, and is no copy:")
+                        Step.note("if it has moved, and is not a copy:")
                                 .command("member", "update", id, address)));
     }
 }

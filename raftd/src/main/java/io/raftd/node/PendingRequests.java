@@ -279,7 +279,10 @@ final class PendingRequests {
                         Step.run("member", "promote", node));
             }
             case NO_SUCCESSOR ->
-                new Refusal(Reason.UNSAFE, "no other voter is up to take over", Step.run("status"));
+                new Refusal(
+                        Reason.UNSAFE,
+                        "no other voter is available to take over",
+                        Step.run("status"));
             case IN_PROGRESS -> new Refusal(Reason.BUSY, "leadership is already being handed over");
         };
     }

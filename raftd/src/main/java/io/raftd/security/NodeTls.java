@@ -126,7 +126,8 @@ public final class NodeTls {
         }
         if (caller.certificate() == null) {
             throw new TlsException(
-                    "a node needs a certificate, but " + id + " sent none", "give it --tls DIR");
+                    "a node needs a certificate, but " + id + " sent none",
+                    "start it with --tls DIR");
         }
         X509Certificate presented = caller.certificate().x509();
         InUse own = certificate.inUse();

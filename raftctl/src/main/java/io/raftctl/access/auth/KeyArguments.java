@@ -46,7 +46,7 @@ final class KeyArguments {
         if (prefix.isSet() && fromKey.isSet()
                 || end.get() != null && (prefix.isSet() || fromKey.isSet())) {
             throw Failure.usage("END, --prefix and --from-key exclude each other")
-                    .withNext("give only one of them");
+                    .withNext("use only one of them");
         }
         byte[] typed = key.get().getBytes(StandardCharsets.UTF_8);
         // As in etcd, the smallest key stands for the empty one.
@@ -65,7 +65,7 @@ final class KeyArguments {
         if (Arrays.compareUnsigned(first, after) >= 0) {
             throw Failure.usage(
                             "END '" + end.get() + "' does not come after KEY '" + key.get() + "'")
-                    .withNext("give a later END, or use --prefix or --from-key");
+                    .withNext("pass a later END, or use --prefix or --from-key");
         }
         return new KeyRange(first, after);
     }

@@ -9,7 +9,6 @@ import io.raftd.protocol.wire.AuthChange.Action;
 import io.raftd.protocol.wire.KeyPermission;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Step;
-
 import java.util.Locale;
 
 /** {@code raftctl role grant-permission} lets a role read or write some keys. */
@@ -85,7 +84,7 @@ final class RoleGrantPermissionCommand extends ChangeVerb {
             case "readwrite", "read-write", "rw" -> KeyPermission.Type.READWRITE;
             default ->
                 throw new InvalidInputException(
-                        "'" + typed + "' is no kind of access", "read, write or readwrite");
+                        "'" + typed + "' is not a kind of access", "read, write or readwrite");
         };
     }
 }

@@ -32,7 +32,7 @@ final class UserAddCommand extends ChangeVerb {
         String user = ListedAccounts.name(TypedPasswords.name(word.get()));
         if (password.isChosen() && !user.equals(word.get())) {
             throw Failure.usage("a password follows '" + user + ":', but an option sets it too")
-                    .withNext("give only one of them");
+                    .withNext("use only one of them");
         }
         AccountList.User existing = now.findUser(user).orElse(null);
         if (existing == null) {
@@ -44,7 +44,7 @@ final class UserAddCommand extends ChangeVerb {
         if (hasWantedPassword(existing)) {
             return Plan.NOTHING;
         }
-        throw new Failure(ErrorCode.COMPARE_FAILED, "the user '" + user + "' exists already")
+        throw new Failure(ErrorCode.COMPARE_FAILED, "the user '" + user + "' already exists")
                 .unchanged()
                 .withNext(Step.of("to change its password:").command("user", "passwd", user));
     }

@@ -27,7 +27,7 @@ final class UserPasswdCommand extends ChangeVerb {
     Plan plan(ListedAccounts now) {
         if (user.get().contains(":") && now.findUser(user.get()).isEmpty()) {
             throw Failure.usage("no user has that name, and USER takes no password")
-                    .withNext("give only the name");
+                    .withNext("pass only the name");
         }
         boolean has = now.user(user.get()).getHasPassword();
         AuthChange.Builder change = change(Action.SET_PASSWORD).setUser(user.get());

@@ -20,7 +20,7 @@ final class ContextAddCommand extends Verb {
     private final Value<String> name =
             syntax.text("NAME", "name of the new context").required();
     private final Flag production =
-            syntax.flag("--production", "ask for the context's name before a dangerous verb");
+            syntax.flag("--production", "ask for the context's name before a dangerous command");
     private final Flag force = syntax.flag("--force", """
             replace a context of that name; asks if it is marked as production
             """);
@@ -87,7 +87,7 @@ final class ContextAddCommand extends Verb {
         }
         if (connection.hasCluster()) {
             throw Failure.usage("a context cannot hold --cluster")
-                    .withNext("give it to each command instead, or set RAFTCTL_CLUSTER");
+                    .withNext("pass it to each command instead, or set RAFTCTL_CLUSTER");
         }
         Map<String, Object> settings = new LinkedHashMap<>();
         settings.put(

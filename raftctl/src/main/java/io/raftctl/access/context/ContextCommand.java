@@ -2,7 +2,6 @@ package io.raftctl.access.context;
 
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +22,7 @@ public final class ContextCommand extends VerbGroup {
                   production = true
 
                 Only the key 'endpoints' is required. The key 'color' sets the colour of the prompt
-                in raftctl shell. In a production context, you confirm a dangerous verb by typing
+                in raftctl shell. In a production context, you confirm a dangerous command by typing
                 the context's name.
                 $ raftctl context add prod -e 10.0.0.1:7001 --production
                 $ raftctl context list

@@ -509,8 +509,7 @@ public record CaDirectory(Path path, int days) {
     }
 
     private static Failure notOurs(Path file) {
-        return new Failure(ErrorCode.REFUSED, file + " holds what raftctl did not write")
-                .unchanged();
+        return new Failure(ErrorCode.REFUSED, file + " was not written by raftctl").unchanged();
     }
 
     /**

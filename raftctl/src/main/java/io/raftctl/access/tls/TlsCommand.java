@@ -2,7 +2,6 @@ package io.raftctl.access.tls;
 
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl tls}: groups the subcommands that manage certificates. */
@@ -10,9 +9,9 @@ public final class TlsCommand extends VerbGroup {
     public TlsCommand() {
         super("""
                 Create and renew certificates
-                These verbs work on a directory, DIR. It holds the cluster's certificate authority
-                (CA), and one directory for each node and client. Give each node only its own
-                directory. Never copy all of DIR to a node, because DIR holds the CA's private key.
+                These commands work on a directory, DIR. It holds the cluster's certificate
+                authority (CA), and one directory for each node and client. Give each node only its
+                own directory. Never copy all of DIR to a node, because it has the CA's private key.
                 $ raftctl tls init pki n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001
                 $ raftctl tls client pki web --role writer --prefix web/
                 $ raftctl tls show pki

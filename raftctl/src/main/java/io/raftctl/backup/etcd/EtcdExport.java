@@ -1,14 +1,12 @@
 package io.raftctl.backup.etcd;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
-
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -30,7 +28,7 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
         EtcdSource before = target.contents();
         if (before.clusterId() == source.clusterId()) {
             throw Failure.usage("--endpoints names raftd itself")
-                    .withNext("give etcd's addresses in --endpoints, and raftd's in --from");
+                    .withNext("pass etcd's addresses in --endpoints, and raftd's in --from");
         }
         checkRevision(before.revision());
         KeyComparison comparison = compare("Checking", before, item -> {}, (original, copy) -> {});

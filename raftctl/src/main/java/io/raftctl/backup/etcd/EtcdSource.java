@@ -215,8 +215,7 @@ final class EtcdSource implements KeySource {
             // etcd reports a missing user or a wrong password as an invalid argument.
             case PERMISSION_DENIED, INVALID_ARGUMENT ->
                 new Failure(ErrorCode.DENIED, message)
-                        .withNext(
-                                "give a --user or --cert that may read all keys, or add --prefix");
+                        .withNext("use a --user or --cert that may read all keys, or add --prefix");
             case OUT_OF_RANGE ->
                 new Failure(ErrorCode.FAILED, message)
                         .withNext("stop etcd's clients and its automatic compaction");

@@ -1,7 +1,6 @@
 package io.raftctl.backup.etcd;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.storage.keys.KeyTally;
 import io.raftd.etcd.client.GrpcClient;
@@ -21,7 +20,6 @@ import io.raftd.etcd.wire.TxnResponse;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.KeyValue;
-
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -221,7 +219,7 @@ final class ExportTarget {
         return switch (e.status().code()) {
             case PERMISSION_DENIED ->
                 new Failure(ErrorCode.DENIED, message)
-                        .withNext("give a --user or --cert that may write all keys");
+                        .withNext("use a --user or --cert that may write all keys");
             case INVALID_ARGUMENT, RESOURCE_EXHAUSTED ->
                 new Failure(ErrorCode.FAILED, message)
                         .withNext("check etcd's --max-request-bytes, --max-txn-ops and"

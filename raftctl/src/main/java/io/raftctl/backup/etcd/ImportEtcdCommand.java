@@ -29,7 +29,7 @@ import picocli.CommandLine.Model.CommandSpec;
 final class ImportEtcdCommand extends Verb {
     private static final String START_AGAIN =
             "import into a new cluster, with empty data directories";
-    private static final String AS_ROOT = "give a --user with the role root, or a backup in --file";
+    private static final String AS_ROOT = "use a --user with the role root, or a backup in --file";
 
     private final EtcdOptions options = new EtcdOptions("import");
     private final Option<Path> file = syntax.path("--file FILE", """
@@ -59,8 +59,8 @@ final class ImportEtcdCommand extends Verb {
                 Exit code 6: a merge would keep keys or users of an earlier import that etcd no
                 longer has, which --merge accepts. Or it must raise raftd's revision, which needs an
                 admin.
-                Exit code 11: the copy is made, but etcd has changed meanwhile, as it does in a
-                rehearsal, or no longer answers. Or the file is no backup, and may lack the last
+                Exit code 11: the copy was made, but etcd has changed meanwhile, as it does in a
+                rehearsal, or no longer answers. Or the file is not a backup, and may lack the last
                 writes. Or a merge has left a key alone, because a client of raftd may own it.
                 $ raftctl import etcd --endpoints 127.0.0.1:2379 --dry-run
                 $ raftctl import etcd --endpoints etcd1:2379 --cacert ca.pem --to node1:7001

@@ -96,7 +96,7 @@ record ImportReport(
         if (comparison.leftAlone.count() > 0) {
             throw new Failure(
                             ErrorCode.PARTLY_DONE,
-                            "the copy is made, but lacks etcd's " + comparison.leftAlone)
+                            "the copy was made, but lacks etcd's " + comparison.leftAlone)
                     .withNext("if raftd only has these from an earlier merge, add --force");
         }
     }

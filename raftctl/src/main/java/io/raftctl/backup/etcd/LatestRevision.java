@@ -23,7 +23,7 @@ record LatestRevision(@Nullable Long revision, @Nullable Advice doubt) {
             return new LatestRevision(
                     file.revision(),
                     Advice.of(
-                            "the file is no backup, and lacks the last writes unless etcd"
+                            "the file is not a backup, and lacks the last writes unless etcd"
                                     + " stopped cleanly",
                             "for a complete copy, start etcd on its data directory, and import with"
                                     + " --endpoints, or from a file of 'etcdctl snapshot save'"));
@@ -86,7 +86,7 @@ record LatestRevision(@Nullable Long revision, @Nullable Advice doubt) {
     /** Fails with a partial result unless the copy is known to have all writes. */
     void checkComplete() {
         if (doubt != null) {
-            throw new Failure(ErrorCode.PARTLY_DONE, "the copy is made, but " + doubt.problem())
+            throw new Failure(ErrorCode.PARTLY_DONE, "the copy was made, but " + doubt.problem())
                     .withNext(doubt.steps());
         }
     }

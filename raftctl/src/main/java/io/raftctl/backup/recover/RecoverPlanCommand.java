@@ -48,7 +48,7 @@ final class RecoverPlanCommand extends Verb {
         super(Effect.ADJUSTS_LOCAL, """
                 Choose a survivor and show what is lost
                 Chooses the node with the newest log and writes a plan. No node is changed.
-                To lose as few writes as possible, give a survey of every survivor (every node that
+                To lose as few writes as possible, pass a survey of every survivor (every node that
                 is left).
                 Include damaged nodes, because the log entries before the damage can be used.
                 You may reformat the JSON of a survey, but you must not change its values.
@@ -97,7 +97,7 @@ final class RecoverPlanCommand extends Verb {
         }
         if (named.size() > 1) {
             throw Failure.usage("more than one plan file is named: " + Phrases.and(named))
-                    .withNext("give one --plan; use -o only for table, wide, json or jsonl");
+                    .withNext("pass one --plan; use -o only for table, wide, json or jsonl");
         }
         return named.getFirst();
     }

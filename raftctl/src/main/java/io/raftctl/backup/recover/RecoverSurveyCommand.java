@@ -6,7 +6,6 @@ import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.ErrorCode;
-
 import java.nio.file.Path;
 
 /**
@@ -41,7 +40,7 @@ final class RecoverSurveyCommand extends Verb {
                             ErrorCode.CORRUPT,
                             survivor.node() + " is damaged; the survey covers its intact part")
                     .withDetails(survivor.damage())
-                    .withNext("give this survey to raftctl recover plan, with any others");
+                    .withNext("pass this survey to raftctl recover plan, with any others");
         }
     }
 }

@@ -6,7 +6,6 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.quorum.Voters;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -114,8 +113,8 @@ record RecoveryPlan(
         Set<String> nodes = new HashSet<>();
         for (Survivor survivor : surveyed) {
             if (!nodes.add(survivor.node())) {
-                throw Failure.usage(survivor.node() + " is surveyed twice")
-                        .withNext("give only the newest survey of each node");
+                throw Failure.usage(survivor.node() + " has two surveys")
+                        .withNext("pass only the newest survey of each node");
             }
         }
         if (surveyed.stream().map(Survivor::clusterId).distinct().count() > 1) {
@@ -123,7 +122,7 @@ record RecoveryPlan(
                     .withDetails(surveyed.stream()
                             .map(s -> s.node() + " is in cluster " + s.clusterId())
                             .toList())
-                    .withNext("give only the surveys of one cluster");
+                    .withNext("pass only the surveys of one cluster");
         }
     }
 

@@ -60,7 +60,7 @@ final class FileConfirmation {
         if (file.whyUnfit() != null) {
             throw new Failure(
                             ErrorCode.REFUSED,
-                            "no node can go on from " + file.name() + ": " + file.whyUnfit())
+                            "no node can continue from " + file.name() + ": " + file.whyUnfit())
                     .withNext(
                             Step.note("for a new file, after any write:")
                                     .command("snapshot", "save", "FILE"),

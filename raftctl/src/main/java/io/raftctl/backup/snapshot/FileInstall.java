@@ -56,13 +56,13 @@ record FileInstall(
         if (waiting.isEmpty()) {
             throw new Failure(
                             ErrorCode.NOT_FOUND,
-                            "'" + name + "' is no member, and does not wait to join")
+                            "'" + name + "' is not a member, and is not waiting to join")
                     .withNext(
                             Step.run("status"),
                             Step.note("start a new node with --join HOST:PORT"));
         }
         if (waiting.size() > 1) {
-            throw Failure.usage("several nodes wait to join as " + name)
+            throw Failure.usage("several nodes are waiting to join as " + name)
                     .withNext("name the right one by its address: "
                             + Phrases.or(
                                     waiting.stream().map(JoinerView::address).toList()));

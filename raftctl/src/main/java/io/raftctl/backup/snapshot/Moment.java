@@ -123,7 +123,7 @@ final class Moment {
                 .withNext(
                         Step.of("find the mistake with:")
                                 .command("log", "show", "--from", places.first(), "-o", "wide"),
-                        Step.of("then give --before INDEX in place of --at"));
+                        Step.of("then use --before INDEX in place of --at"));
     }
 
     static String clock(long timeMs) {

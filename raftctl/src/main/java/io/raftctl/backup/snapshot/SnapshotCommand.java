@@ -2,7 +2,6 @@ package io.raftctl.backup.snapshot;
 
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +11,7 @@ public final class SnapshotCommand extends VerbGroup {
     public SnapshotCommand() {
         super("""
                 Save and restore backups; take and install snapshots
-                Use the verbs 'save' and 'restore' for backups.
+                Use 'save' and 'restore' for backups.
                 Nodes also keep snapshots of their own, so that they can shorten their logs.
                 Use 'take', 'list' and 'install' for the nodes' own snapshots.
                 $ raftctl snapshot save backup.snap

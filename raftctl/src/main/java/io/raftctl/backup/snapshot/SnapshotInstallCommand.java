@@ -57,7 +57,7 @@ final class SnapshotInstallCommand extends Verb {
                 vote, but its clients wait until the snapshot has arrived.
                 With --from, raftctl uploads a backup of this cluster, and the leader sends only the
                 log after it. The leader must confirm the file first, and must still have that log.
-                The node may be a member that is behind, or one that waits to join and installs the
+                The node may be a member that is behind, or a new node, which installs the
                 file when it is added. The command waits for a member that is down.
                 To replace the keys of the whole cluster, use 'raftctl snapshot restore'.
                 Exit code 6: the file is too old, or is not from this cluster.
@@ -133,7 +133,9 @@ final class SnapshotInstallCommand extends Verb {
         String doubt = leader.findWithoutAsking();
         boolean sends = force.isSet() || lacksSnapshot(probe.view(Inquiry.STATUS), node);
         if (sends && leader.name().equals(node)) {
-            throw new Failure(ErrorCode.REFUSED, node + " leads, so no node can send it a snapshot")
+            throw new Failure(
+                            ErrorCode.REFUSED,
+                            node + " is the leader, so there is nothing to install")
                     .withNext(Step.run("leader", "transfer"));
         }
         if (sends && !member.isUp()) {

@@ -26,7 +26,6 @@ import io.raftd.protocol.wire.BackupMade;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Step;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -152,7 +151,7 @@ final class SnapshotSaveCommand extends Verb {
             }
         }
         if (toDirectory && (stale.isSet() || dataDirectory.get() != null || moment.isPast())) {
-            throw Failure.usage("a directory of backups takes only current ones")
+            throw Failure.usage("only an up-to-date backup can go into a directory")
                     .withNext("name a file, such as backup.snap");
         }
         if (dryRun.isSet() && !toDirectory) {

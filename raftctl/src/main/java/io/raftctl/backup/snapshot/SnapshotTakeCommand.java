@@ -21,7 +21,6 @@ import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.text.NameColumn;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,7 +116,7 @@ final class SnapshotTakeCommand extends Verb {
         listing.end(json -> json.change(false, anyNew));
         globals()
                 .hint(Step.note("A node replaces its file with its next snapshot."
-                                + " For one to keep:")
+                                + " To keep a copy:")
                         .command("snapshot", "save", "backup.snap"));
     }
 

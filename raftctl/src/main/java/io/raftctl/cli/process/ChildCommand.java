@@ -81,7 +81,7 @@ public final class ChildCommand {
                     .withNext(
                             name.contains(" ")
                                     ? "to use a shell, write: -- sh -c " + ShellWord.of(name)
-                                    : "check the name and PATH, or give the full path")
+                                    : "check the name and PATH, or use the full path")
                     .withExit(CommandExit.NO_SUCH_COMMAND);
         }
         if (files.stream().noneMatch(file -> file.isFile() && file.canExecute())) {

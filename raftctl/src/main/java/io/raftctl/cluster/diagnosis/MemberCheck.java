@@ -121,7 +121,7 @@ record MemberCheck(ClusterView view, Audience audience) {
         String message = id + " is unreachable: "
                 + (denied ? node.error() : node.advice().problem());
         if (node.isBusy()) {
-            message = id + " is up, but too busy to give its status: "
+            message = id + " is up, but too busy to report its status: "
                     + node.advice().problem();
         } else if (node.isRefused()) {
             message = node.advice().problem();

@@ -70,7 +70,7 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
                     Step.of("start every node of the --bootstrap list").thenRun("wait", "leader"));
         }
         List<Step> steps = new ArrayList<>();
-        steps.add(Step.note("It waits to be added. CLUSTER is the address of any member."));
+        steps.add(Step.note("It is waiting to be added. CLUSTER is the address of any member."));
         for (NodeView node : waiting) {
             steps.add(Step.run("-e", "CLUSTER", "member", "add", node.name(), node.address()));
         }

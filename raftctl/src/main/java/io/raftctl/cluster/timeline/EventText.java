@@ -300,7 +300,7 @@ public final class EventText {
     private static String startState(NodeEvent e) {
         return Map.of(
                         MemberState.WAITING.word(),
-                        "waits to be added",
+                        "is waiting to be added",
                         MemberState.FORMING.word(),
                         "forms a new cluster",
                         MemberState.REBUILDING.word(),

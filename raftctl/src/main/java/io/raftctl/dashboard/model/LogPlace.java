@@ -3,7 +3,6 @@ package io.raftctl.dashboard.model;
 import io.raftctl.log.RecentEntries.Line;
 import io.raftd.text.InvalidInputException;
 import io.raftd.units.Times;
-
 import java.time.Instant;
 
 /** A place in the log to which the operator wants to go. */
@@ -26,7 +25,7 @@ public sealed interface LogPlace {
             return new Time(Times.parseStart(typed, Instant.ofEpochMilli(nowMs)).toEpochMilli());
         } catch (InvalidInputException | ArithmeticException _) {
             throw new InvalidInputException(
-                    "'" + typed + "' is no index or time", "write 8214, 10:41 (UTC) or 15m");
+                    "'" + typed + "' is not an index or a time", "write 8214, 10:41 (UTC) or 15m");
         }
     }
 

@@ -92,7 +92,7 @@ public final class TransferForm extends ActionForm {
     @Override
     List<PopupLine> plan(Answer dryRun, ClusterView cluster) {
         if (isVisibleIn(cluster)) {
-            return List.of(PopupLine.of(target() + " leads already."));
+            return List.of(PopupLine.of(target() + " is already the leader."));
         }
         String leader = Objects.requireNonNullElse(cluster.leader(), "the leader");
         return lines(List.of(
@@ -116,7 +116,7 @@ public final class TransferForm extends ActionForm {
         if (!isVisibleIn(cluster)) {
             return List.of(PopupLine.good(target() + " took over."));
         }
-        String leads = target() + " leads now, in term " + cluster.term() + ".";
+        String leads = target() + " is now the leader, in term " + cluster.term() + ".";
         LeaderChange change = changes.isEmpty() ? null : changes.getLast();
         if (change == null || !Objects.equals(cluster.term(), change.term())) {
             return List.of(PopupLine.good(leads));

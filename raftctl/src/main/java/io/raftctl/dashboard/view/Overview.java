@@ -138,7 +138,7 @@ final class Overview implements View<NodeItem> {
             block.wrap(
                     canvas,
                     "",
-                    joiner.id() + " at " + joiner.address() + " waits to join"
+                    joiner.id() + " at " + joiner.address() + " is waiting to join"
                             + (mayChange
                                     ? howToAdmit(joiner, Objects.requireNonNull(state.polled()))
                                     : ""),

@@ -104,9 +104,9 @@ public final class EventsCommand extends Verb {
         if (name == null || ids.contains(name)) {
             return name;
         }
-        throw new Failure(ErrorCode.NOT_FOUND, "no events of a node '" + name + "' were read")
+        throw new Failure(ErrorCode.NOT_FOUND, "found no events from a node named '" + name + "'")
                 .withNext(
-                        "give the id " + Phrases.or(ids), "for a stopped node, use --data-dir DIR");
+                        "use the id " + Phrases.or(ids), "for a stopped node, use --data-dir DIR");
     }
 
     private void checkOptions() {

@@ -10,7 +10,6 @@ import io.raftctl.cluster.timeline.CollectedEvents.Unread;
 import io.raftd.client.ClusterClient;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -72,7 +71,7 @@ final class JournalSourceOptions {
                                     .toList())
                     .withNext(
                             isStored()
-                                    ? Step.of("give --data-dir the directory"
+                                    ? Step.of("set --data-dir to the directory"
                                             + " that raftd uses as --data")
                                     : GeneralSteps.CHECK_ENDPOINTS)
                     .checking("the addresses, or use --data-dir DIR");

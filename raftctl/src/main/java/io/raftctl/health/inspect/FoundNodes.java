@@ -73,7 +73,7 @@ record FoundNodes(ClusterView view, List<ProbeResult> probeResults) {
                                 || label(node).equals(name))
                         .findFirst())
                 .orElseThrow(() -> new Failure(ErrorCode.NOT_FOUND, "no node '" + typed + "'")
-                        .withNext(Step.of("give the id "
+                        .withNext(Step.of("use the id "
                                 + Phrases.or(
                                         all().stream().map(this::label).sorted().toList()))));
     }

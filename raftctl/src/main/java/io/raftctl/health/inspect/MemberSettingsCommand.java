@@ -17,7 +17,7 @@ public final class MemberSettingsCommand extends Verb {
     public MemberSettingsCommand() {
         super(Effect.READS_CLUSTER, """
                 Show the nodes' settings side by side
-                Shows the values that are in force, and whether each comes from a flag, the
+                Shows the values that are in effect, and whether each comes from a flag, the
                 environment, the configuration file or a default. Those that differ come
                 first. Needs the role admin, but no quorum.
                 -o wide adds the settings without a value, and the file and line of each setting. It

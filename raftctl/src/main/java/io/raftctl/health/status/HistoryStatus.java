@@ -31,12 +31,12 @@ record HistoryStatus(@Nullable CoordinationStatus store) {
 
     void text(TextPage page) {
         if (store != null) {
-            page.line("revision " + store.getRevision() + "; history from revision " + oldest(store)
-                    + " (" + Phrases.sizeOf(store.getHistoryBytes(), store.getHistoryLimitBytes())
-                    + ")"
-                    + (store.hasHistoryReachMs()
-                            ? ", " + Phrases.duration(store.getHistoryReachMs()) + " back"
-                            : ""));
+            String time = store.hasHistoryReachMs()
+                    ? Phrases.duration(store.getHistoryReachMs()) + ", "
+                    : "";
+            page.line("revision " + store.getRevision() + "; the history reaches back " + time
+                    + "to revision " + oldest(store) + " ("
+                    + Phrases.sizeOf(store.getHistoryBytes(), store.getHistoryLimitBytes()) + ")");
         }
     }
 

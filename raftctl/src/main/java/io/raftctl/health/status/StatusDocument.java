@@ -98,7 +98,7 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
 
     private void joiner(TextPage page, Joiner joiner) {
         page.line("");
-        page.line(joiner.getNode() + " at " + joiner.getAddress() + " waits to join");
+        page.line(joiner.getNode() + " at " + joiner.getAddress() + " is waiting to join");
         MemberAdvice advice = new MemberAdvice(view);
         JoinerView waiting = JoinerView.of(joiner);
         if (advice.twinOf(waiting) == null && advice.replaceableBy(waiting) == null) {

@@ -3,7 +3,6 @@ package io.raftctl.keys.kv;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.output.JsonFields;
 import io.raftctl.storage.files.InputFile;
@@ -17,7 +16,6 @@ import io.raftd.keys.LockKeys;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
-
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -219,7 +217,7 @@ final class ImportFile implements Closeable {
             }
             if (LockKeys.name(key.toStringUtf8()) != null) {
                 throw Failure.usage(
-                                place + "'" + key.toStringUtf8() + "' would hold a lock for ever")
+                                place + "'" + key.toStringUtf8() + "' would hold a lock forever")
                         .withNext("remove the line");
             }
             return expiry(OldKey.permanent(key, bytes(fields, "value", place)), fields, place);

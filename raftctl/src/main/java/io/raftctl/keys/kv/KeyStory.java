@@ -1,7 +1,6 @@
 package io.raftctl.keys.kv;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.storage.keys.Store;
 import io.raftd.client.ClusterClient;
@@ -13,7 +12,6 @@ import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -34,7 +32,7 @@ public record KeyStory(KeyValue item, List<String> changes) {
                 .read(Txn.Range.newBuilder().setKeys(KvRequests.key(key)))
                 .getResults(0);
         if (found.getItemsCount() == 0) {
-            throw new Failure(ErrorCode.NOT_FOUND, "the key does not exist any more");
+            throw new Failure(ErrorCode.NOT_FOUND, "the key no longer exists");
         }
         return new KeyStory(found.getItems(0), changes(client, found.getItems(0)));
     }

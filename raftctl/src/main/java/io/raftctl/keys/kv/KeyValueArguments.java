@@ -1,7 +1,6 @@
 package io.raftctl.keys.kv;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Option;
@@ -12,7 +11,6 @@ import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
 import io.raftd.text.ShellWord;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -52,7 +50,7 @@ public final class KeyValueArguments {
                             text.get() == null
                                     ? "VALUE is missing"
                                     : "VALUE cannot be used with --file")
-                    .withNext("give either a value or --file FILE");
+                    .withNext("pass either a value or --file FILE");
         }
         if (text.get() != null && !text.get().equals("-")) {
             return ByteString.copyFromUtf8(text.get());
@@ -76,7 +74,7 @@ public final class KeyValueArguments {
         } catch (IOException e) {
             throw Failure.usage("cannot read " + (source == null ? "standard input" : source) + ": "
                             + FileProblem.reason(e))
-                    .withNext("give --file a readable file, or pass the value as an argument");
+                    .withNext("set --file to a readable file, or pass the value as an argument");
         }
     }
 

@@ -1,7 +1,6 @@
 package io.raftctl.keys.kv;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Flag;
@@ -47,7 +46,7 @@ final class KvCasCommand extends Verb {
     KvCasCommand() {
         super(Effect.PUTS_KEY, """
                 Set a key if it meets a condition
-                Prints the new revision of the store. Give the condition with --expect,
+                Prints the new revision of the store. Pass the condition with --expect,
                 --expect-revision or --absent. If the condition is false, nothing is written and the
                 exit code is 7.
                 $ raftctl kv cas owner --absent alice

@@ -13,7 +13,6 @@ import io.raftd.client.Outcome;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Got;
-
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -37,7 +36,7 @@ final class KvGetCommand extends Verb {
                 Print the value of a key
                 The read is linearizable: it sees every write that completed before it started. The
                 exit code is 7 if the key does not exist.
-                The command prints a newline after the value, unless you give --raw. On a terminal,
+                The command prints a newline after the value, unless you pass --raw. On a terminal,
                 control characters other than line ends and tabs are shown as \\xNN. In output to a
                 pipe or a file, no characters are escaped.
                 %s

@@ -1,7 +1,6 @@
 package io.raftctl.keys.kv;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Option;
@@ -24,7 +23,7 @@ final class KvIncrCommand extends Verb {
     private final Value<String> key = syntax.text("KEY", "the key").required();
     private final Option<Long> amount =
             syntax.number("N", "the amount to add; may be negative (default 1)");
-    private final Option<Long> byOption = syntax.number("--by N", "another way to give N");
+    private final Option<Long> byOption = syntax.number("--by N", "another way to pass N");
 
     KvIncrCommand() {
         super(Effect.PUTS_KEY, """

@@ -1,7 +1,6 @@
 package io.raftctl.keys.kv;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.TypedKey;
@@ -13,7 +12,6 @@ import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.ShellWord;
 import io.raftd.text.Step;
-
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -43,7 +41,7 @@ final class KvTxnCommand extends Verb {
                 and exits with code 7.
                 You can repeat each option, up to 128 conditions and 128 writes. A transaction may
                 write each key only once. Unlike etcdctl txn, this command does not read standard
-                input. Give the conditions with --expect and --absent, and the writes with --put and
+                input. Pass the conditions with --expect and --absent, and the writes with --put and
                 --del.
                 $ raftctl kv txn --absent owner --put owner alice
                 $ raftctl kv txn --expect live v1 --put live v2 --put previous v1 --del next
@@ -89,7 +87,7 @@ final class KvTxnCommand extends Verb {
             String key = puts.get().get(i);
             if (!written.add(key)) {
                 throw Failure.usage("the transaction writes '" + key + "' twice")
-                        .withNext("give each key only one --put or --del");
+                        .withNext("use only one --put or --del for each key");
             }
             txn.addThenBuilder()
                     .getPutBuilder()

@@ -51,7 +51,7 @@ final class KvWatchCommand extends Verb {
                 the watch exits with code 7. With --resume, the watch does not exit: it prints
                 'resync' and the current keys, and then continues.
 
-                If you give CMD, it runs for one change at a time. The variables RAFTCTL_EVENT (put,
+                If you pass CMD, it runs for one change at a time. The variables RAFTCTL_EVENT (put,
                 delete or resync), RAFTCTL_KEY and RAFTCTL_REVISION describe the change. CMD gets
                 the key's value on standard input. If CMD fails, the watch ends with CMD's exit
                 code. With --resume, the watch retries that change when you start it again.
@@ -138,7 +138,7 @@ final class KvWatchCommand extends Verb {
     private String prefix(List<String> command) {
         if (otherWords.get().size() > command.size()) {
             throw Failure.usage("unexpected argument '" + otherWords.get().getFirst() + "'")
-                    .withNext("give one prefix, and put -- before a command");
+                    .withNext("pass one prefix, and put -- before a command");
         }
         return firstWord.get() == null || otherWords.get().size() < command.size()
                 ? ""
@@ -149,7 +149,7 @@ final class KvWatchCommand extends Verb {
         if (Collections.frequency(
                         List.of(from.get() != null, initial.isSet(), resume.get() != null), true)
                 > 1) {
-            throw Failure.usage("give only one of these options: --from, --initial, --resume");
+            throw Failure.usage("use only one of these options: --from, --initial, --resume");
         }
         if (from.get() != null) {
             KvCommand.revision("--from", from.get());

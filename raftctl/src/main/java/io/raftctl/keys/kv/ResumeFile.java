@@ -59,7 +59,7 @@ final class ResumeFile implements Closeable {
     private void checkUnused(Path file) {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             throw new Failure(ErrorCode.REFUSED, file + " exists, and the watch would replace it")
-                    .withNext("give --resume another name, or move that file");
+                    .withNext("pass another name to --resume, or move that file");
         }
     }
 
@@ -127,7 +127,7 @@ final class ResumeFile implements Closeable {
             return saved;
         } catch (IllegalArgumentException e) {
             throw Failure.usage(path + " was not written by kv watch --resume: " + e.getMessage())
-                    .withNext("give --resume a new file; the watch then starts with the"
+                    .withNext("pass a new file to --resume; the watch then starts with the"
                             + " current keys");
         }
     }

@@ -52,7 +52,7 @@ final class LeasesRevokeCommand extends Verb {
     protected void run() {
         if (ids.get().isEmpty() && !empty.isSet() && owner.get() == null) {
             throw Failure.usage("LEASE is missing")
-                    .withNext("name a lease from 'raftctl leases', or give --empty or --owner");
+                    .withNext("name a lease from 'raftctl leases', or use --empty or --owner");
         }
         List<Long> named =
                 ids.get().stream().map(LeasePages::parseId).distinct().toList();

@@ -48,7 +48,7 @@ record LockTimes(Duration ttl, Duration grace) {
                         times.ttl.toSeconds() < 1
                                 ? "--ttl 15s --grace 5s"
                                 : (grace == null ? "add " : "use ") + shorter
-                                        + ", or give a longer --ttl");
+                                        + ", or use a longer --ttl");
     }
 
     /**

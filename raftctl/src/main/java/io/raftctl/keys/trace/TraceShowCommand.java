@@ -9,7 +9,6 @@ import io.raftctl.cluster.Inquiry;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
-
 import java.util.List;
 
 /**
@@ -25,7 +24,7 @@ final class TraceShowCommand extends Verb {
         super(Effect.READS_CLUSTER, """
                 Show the steps of a recent write
                 The leader remembers how long each step took for its latest 4096 batches of
-                writes. This verb writes nothing, and shows no key or value.
+                writes. This command writes nothing, and shows no key or value.
                 $ raftctl trace show
                 $ raftctl trace show 1042
                 """);

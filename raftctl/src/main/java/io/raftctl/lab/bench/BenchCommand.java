@@ -10,7 +10,7 @@ public final class BenchCommand extends VerbGroup {
     public BenchCommand() {
         super("""
                 Measure throughput and latency
-                W1 to W10 are predefined workloads. The verbs put, get, mixed, W1 to W6 and W10 use
+                W1 to W10 are predefined workloads. The runs put, get, mixed, W1 to W6 and W10 use
                 the cluster at --endpoints. W7, W8 and W9 start a temporary cluster on this machine.
 
                 Each benchmark writes keys such as bench/00000000000042. It refuses to start if such

@@ -36,7 +36,7 @@ final class MembershipDrill extends DrillScenario {
         runner.step(
                 "a-stranger-counts-nowhere",
                 "Start n4 with --join",
-                "n4 waits to be added; the voters do not change",
+                "n4 is waiting to be added; the voters do not change",
                 evidence -> {
                     cluster.start(JOINING);
                     NodeReport waiting = find(

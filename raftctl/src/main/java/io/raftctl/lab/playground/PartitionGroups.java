@@ -3,7 +3,6 @@ package io.raftctl.lab.playground;
 import io.raftctl.cli.Failure;
 import io.raftd.protocol.wire.Faults;
 import io.raftd.text.TypedText;
-
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,7 +29,7 @@ public record PartitionGroups(List<Set<String>> all) {
             for (String name : TypedText.strictItems(word)) {
                 if (name.isEmpty()) {
                     throw Failure.usage("group '" + word + "' has an empty node id")
-                            .withNext("write each group without blanks, such as n1,n2");
+                            .withNext("write each group without spaces, such as n1,n2");
                 }
                 LocalNode node = playground.node(name);
                 if (!rest.remove(node.id())) {

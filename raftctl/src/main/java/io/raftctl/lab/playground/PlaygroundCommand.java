@@ -20,7 +20,7 @@ public final class PlaygroundCommand extends VerbGroup {
     public PlaygroundCommand() {
         super(Effect.ADJUSTS_LOCAL, """
                 Run a test cluster on this machine
-                Each node is a raftd process on 127.0.0.1. Without a verb, this command runs
+                Each node is a raftd process on 127.0.0.1. Without a subcommand, this runs
                 playground up.
                 $ raftctl playground
                 $ raftctl playground --detach

@@ -45,7 +45,7 @@ final class LeadershipTransfer {
             }
             if (target.equals(from)) {
                 print(List.of("unchanged"), false, from, view.term());
-                explain(from + " leads already");
+                explain(from + " is already the leader");
             } else if (dryRun) {
                 String to = target.isEmpty() ? "the best follower" : target;
                 print(
@@ -58,7 +58,7 @@ final class LeadershipTransfer {
                 Transferred done = check(probe.client().transfer(target), view, target);
                 globals.invocation().changed();
                 print(List.of(done.getLeader()), true, done.getLeader(), done.getTerm());
-                explain(done.getLeader() + " leads now, in term " + done.getTerm());
+                explain(done.getLeader() + " is now the leader, in term " + done.getTerm());
                 warnOfHigherPriority(view, done.getLeader());
             }
         }
@@ -103,7 +103,7 @@ final class LeadershipTransfer {
         NodeView node = MemberArguments.required(view, name);
         if (!node.isVoter()) {
             throw new Failure(ErrorCode.REFUSED, node.name() + " is a learner and cannot lead")
-                    .withNext(Step.note("if it is to vote:")
+                    .withNext(Step.note("to make it a voter:")
                             .command("member", "promote", node.name()));
         }
         if (!node.isReachable() && !node.isUp() && !node.name().equals(view.leader())) {

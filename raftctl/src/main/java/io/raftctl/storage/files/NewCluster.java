@@ -50,7 +50,7 @@ public record NewCluster(String id, String disk) {
             throw new DirectoryException(
                     ErrorCode.REFUSED,
                     directory + " is not empty: it contains " + Phrases.and(found),
-                    "give a new or empty directory as --data-dir");
+                    "set --data-dir to a new or empty directory");
         }
     }
 

@@ -3,7 +3,6 @@ package io.raftctl.storage.files;
 import io.raftctl.storage.DirectoryException;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.protocol.ErrorCode;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +60,7 @@ public final class StartRevision {
             throw new DirectoryException(
                     ErrorCode.USAGE,
                     "--bump-revision " + bump + " leads to revision " + start + ", beyond 2^53",
-                    "give a smaller number, or omit --bump-revision");
+                    "use a smaller number, or omit --bump-revision");
         }
         return start;
     }

@@ -135,7 +135,7 @@ public final class PastState {
                 .withDetails(List.of(node + " reaches back to index " + index + " ("
                         + Text.clock(earliest.getWallTimeMs(), System.currentTimeMillis()) + ")"))
                 .withNext(
-                        "for that earliest moment, give --before " + (index + 1),
+                        "for that earliest moment, use --before " + (index + 1),
                         "or use an older backup; raftd's --keep-log sets the reach");
     }
 }

@@ -208,7 +208,7 @@ class TlsCommandTest {
         succeed("renew pki");
         ExternalTool.run(pki(), "openssl verify -CAfile ca.crt -purpose sslclient web/tls.crt");
         assertThat(contents()).containsAllEntriesOf(before);
-        assertChangesNothing("rotate-ca pki --force", "what raftctl did not write");
+        assertChangesNothing("rotate-ca pki --force", "was not written by raftctl");
         assertChangesNothing("node pki n2=n2.other:7001", "name constraints");
     }
 
@@ -226,7 +226,7 @@ class TlsCommandTest {
                 "node pki theirs=10.0.0.9:7001 --overwrite",
                 "renew pki",
                 "rotate-ca pki --force")) {
-            assertChangesNothing(line, "what raftctl did not write");
+            assertChangesNothing(line, "was not written by raftctl");
         }
 
         // This renews the CA's certificate, and so rewrites the other holders' ca.crt.
@@ -238,7 +238,7 @@ class TlsCommandTest {
         String bundle = Files.readString(pki().resolve("ca.crt"));
         succeed("renew pki n1 --days 20000");
         assertThat(pki().resolve("ca.crt")).hasContent(bundle);
-        assertChangesNothing("rotate-ca pki --force", "ca.crt holds what raftctl did not write");
+        assertChangesNothing("rotate-ca pki --force", "ca.crt was not written by raftctl");
     }
 
     @ParameterizedTest

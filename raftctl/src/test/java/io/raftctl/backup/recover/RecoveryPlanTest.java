@@ -279,7 +279,7 @@ class RecoveryPlanTest {
     @Test
     void rejectsDuplicateAndForeignSurveys() {
         Survivor n1 = survivor("n1", 1, 9, voters(3));
-        assertRefused(ErrorCode.USAGE, "n1 is surveyed twice", n1, n1);
+        assertRefused(ErrorCode.USAGE, "n1 has two surveys", n1, n1);
         Survivor foreign = survivor(new Replica(NOBODY, "n2", false, false), 1, 9, voters(3), null);
         assertRefused(
                 ErrorCode.REFUSED,

@@ -76,7 +76,7 @@ class PastBackupTest {
                 .isEqualTo("--at '22:30' is 22:30:00Z, 3m20s ago\n");
         Cli tokyo = cluster.cli().with("TZ", "Asia/Tokyo");
         assertThat(save(tokyo, "--at", "07:30").err())
-                .contains("15h3m ago; for your local time, give --at '07:30+09:00'");
+                .contains("15h3m ago; for your local time, use --at '07:30+09:00'");
         assertThat(save(tokyo, "--at", "2023-11-15 07:30").err())
                 .contains("is in the future", "give --at '2023-11-15 07:30+09:00'");
         assertThat(save(tokyo, "--at", "2023-11-15 07:30+09:00").out()).contains("index 21 ");

@@ -250,7 +250,7 @@ class DialogTest {
         screen.on(cluster.poll());
         assertThat(screen.text())
                 .contains(
-                        "│ ● n3 leads now, in term 4. n1 follows.",
+                        "│ ● n3 is now the leader, in term 4. n1 follows.",
                         "│   No leader for 14 ms.",
                         "│ ▲ n1 has 64 MiB of disk left",
                         "│   next: free space");

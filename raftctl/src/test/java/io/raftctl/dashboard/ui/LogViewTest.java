@@ -180,7 +180,7 @@ class LogViewTest {
         enter("@12:00");
         assertThat(selected()).contains("12:00:00.000", "put key-99816 ");
         assertThat(enter("@100001")).contains("No entry 100001: the last is 100000");
-        assertThat(enter("@soon")).contains("'soon' is no index or time; write 8214");
+        assertThat(enter("@soon")).contains("'soon' is not an index or a time; write 8214");
         assertThat(selected()).contains("put key-99816 ");
     }
 

@@ -122,10 +122,10 @@ class StatusCommandTest {
                 .contains("\nversions differ: 2.0.0 on n1 and n2; 2.1.0 on n3\n")
                 .endsWith("""
 
-    n2 at n2.example:7001 waits to join
+    n2 at n2.example:7001 is waiting to join
       next: start it empty with its own --id; n2 runs at %s
 
-    n4 at n4.example:7001 waits to join
+    n4 at n4.example:7001 is waiting to join
       next: raftctl member add n4 n4.example:7001
     """.formatted(cluster.node(2).status().getAddress()));
     }
@@ -189,7 +189,7 @@ class StatusCommandTest {
         for (String verb : List.of("status", "health", "doctor")) {
             assertThat(cluster.cli().run(verb).out())
                     .startsWith("degraded: leader n1, term 7; 3 of 3 voters up")
-                    .contains("is up, but too busy to give its status: too many connections")
+                    .contains("is up, but too busy to report its status: too many connections")
                     .doesNotContain("recover", "start raftd", "network");
         }
         assertThat(cluster.cli().run("wait", "leader", "--timeout", "5s").exit())

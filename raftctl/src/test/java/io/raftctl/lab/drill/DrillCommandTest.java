@@ -75,7 +75,7 @@ class DrillCommandTest {
                 "split-brain --base-port x | --base-port 'x' is not a port",
                 "split-brain --base-port 65534 | --base-port 65534 is not between 1 and 65531",
                 "split-brain extra | unexpected argument 'extra'",
-                "earthquake | no verb 'earthquake'"
+                "earthquake | no command 'earthquake'"
             })
     void rejectsInvalidArguments(String words, String reason) {
         Result result = new Cli().run(("drill " + words).split(" ", -1));

@@ -46,7 +46,7 @@ final class JsonCodec {
                     RpcCode.INVALID_ARGUMENT,
                     Advice.join(
                             "invalid value at " + path(in),
-                            "check the field's type, and give bytes in base64"));
+                            "check the field's type, and encode bytes in base64"));
         }
     }
 

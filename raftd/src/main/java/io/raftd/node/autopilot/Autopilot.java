@@ -15,7 +15,6 @@ import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.text.Advice;
 import io.raftd.text.Step;
-
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -142,11 +141,13 @@ public final class Autopilot {
         Step askDoctor = Step.run("doctor");
         if (!leads()) {
             return raft.leader() == null
-                    ? Advice.of("the autopilot waits for the cluster to have a leader", askDoctor)
+                    ? Advice.of(
+                            "the autopilot is waiting for the cluster to have a leader", askDoctor)
                     : Advice.NONE;
         }
         if (!on) {
-            return Advice.of(self.replica().node() + " leads without --autopilot", askDoctor);
+            return Advice.of(
+                    self.replica().node() + " is the leader, but lacks --autopilot", askDoctor);
         }
         return tasks.stream()
                 .filter(task -> task.node().equals(applicant))
