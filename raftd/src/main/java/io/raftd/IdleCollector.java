@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 /**
  * Collects the garbage of an idle node early. The JVM would wait until the young generation is
  * full, and all of that would then stay resident. Only a nearly empty heap is collected, so the
- * pause is about that of a young collection.
+ * pause is short. If it is not, the machine is too busy, and memory matters less than heartbeats.
  */
 final class IdleCollector implements Runnable {
     /** How much garbage is worth a collection. The start of a node has touched more memory. */
@@ -24,14 +24,19 @@ final class IdleCollector implements Runnable {
     /** A collection takes 40 ms of CPU time, and a busy machine can stretch that tenfold. */
     private static final Duration LEAST_ELECTION_TIMEOUT = Duration.ofSeconds(1);
 
+    /** After a collection that takes longer, there are no more. */
+    static final long LONGEST_MS = 150;
+
     private static final long PERIOD_SECONDS = 5;
 
     private final LongSupplier heapInUse;
-    private final Runnable collect;
+    private final LongSupplier collect;
     private long previous;
     private long live;
+    private boolean tooSlow;
 
-    IdleCollector(LongSupplier heapInUse, Runnable collect) {
+    /** {@code collect} returns how long it has taken, in ms. */
+    IdleCollector(LongSupplier heapInUse, LongSupplier collect) {
         this.heapInUse = heapInUse;
         this.collect = collect;
         previous = heapInUse.getAsLong();
@@ -45,10 +50,18 @@ final class IdleCollector implements Runnable {
         Runtime jvm = Runtime.getRuntime();
         var _ = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raftd-idle-gc"))
                 .scheduleWithFixedDelay(
-                        new IdleCollector(() -> jvm.totalMemory() - jvm.freeMemory(), jvm::gc),
+                        new IdleCollector(
+                                () -> jvm.totalMemory() - jvm.freeMemory(),
+                                IdleCollector::collectNow),
                         PERIOD_SECONDS,
                         PERIOD_SECONDS,
                         TimeUnit.SECONDS);
+    }
+
+    private static long collectNow() {
+        long start = System.nanoTime();
+        Runtime.getRuntime().gc();
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
     }
 
     @Override
@@ -57,8 +70,8 @@ final class IdleCollector implements Runnable {
         boolean idle = used >= previous && used - previous <= IDLE_BYTES;
         live = Math.min(live, used);
         previous = used;
-        if (idle && used <= SMALL_HEAP_BYTES && used - live >= GARBAGE_BYTES) {
-            collect.run();
+        if (idle && !tooSlow && used <= SMALL_HEAP_BYTES && used - live >= GARBAGE_BYTES) {
+            tooSlow = collect.getAsLong() > LONGEST_MS;
             live = heapInUse.getAsLong();
             previous = live;
         }

@@ -11,9 +11,11 @@ class IdleCollectorTest {
     private long live = 5 * MIB;
     private long garbage;
     private int collections;
+    private long pauseMs;
     private final IdleCollector collector = new IdleCollector(() -> live + garbage, () -> {
         garbage = 0;
         collections++;
+        return this.pauseMs;
     });
 
     private void allocate(int periods, long bytesInEach) {
@@ -45,5 +47,12 @@ class IdleCollectorTest {
         live = IdleCollector.SMALL_HEAP_BYTES;
         allocate(100, MIB);
         assertThat(collections).isZero();
+    }
+
+    @Test
+    void slowCollectionIsTheLast() {
+        pauseMs = IdleCollector.LONGEST_MS + 1;
+        allocate(80, MIB);
+        assertThat(collections).isOne();
     }
 }
