@@ -416,7 +416,15 @@ find_archive() {
     archive=
     { [ -n "$use_archive" ] && find_archives; } || return 0
     # Naming a missing archive would also turn off the one that comes with Java.
-    [ ! -e "$archives/$program.aot" ] || archive=-XX:AOTCache=$archives/$program.aot
+    [ -e "$archives/$program.aot" ] || return 0
+    archive=-XX:AOTCache=$archives/$program.aot
+    # An archive that came with a download or lies in a home directory is worth a checksum.
+    case $archives in
+    "$root" | "${user_cache:-/dev/null}"/*)
+        raftd_flags="$raftd_flags -XX:+VerifySharedSpaces"
+        raftctl_flags="$raftctl_flags -XX:+VerifySharedSpaces"
+        ;;
+    esac
 }
 
 # Succeeds if this user owns directory $1, or else the nearest existing one above it.

@@ -18,8 +18,8 @@ aot_flags="-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCac
 
 sha256() { if command -v sha256sum >/dev/null; then sha256sum "$@"; else shasum -a 256 "$@"; fi; }
 
-# The caller may clear these, to run no nodes, or to do without the archive of raftd.
-with_nodes=1 with_raftd_archive=1
+# The caller may clear these, to run no nodes, to require TLS, or to do without the archive of raftd.
+with_nodes=1 accept_plain=--accept-plain with_raftd_archive=1
 
 daemons=
 stop_nodes() {
@@ -82,7 +82,8 @@ start_nodes() {
         seeds=--bootstrap=$members
         [ "$i" != 2 ] || seeds=--join=$first
         run_raftd "${flag:-$short_run}" --id "r$i" --listen "127.0.0.1:$((port + i))" "$seeds" \
-            --data "$work/r$i" --tls "$work/pki/r$i" --accept-plain --ready-file "$work/ready$i" &
+            --data "$work/r$i" --tls "$work/pki/r$i" --ready-file "$work/ready$i" \
+            ${accept_plain:+"$accept_plain"} &
         daemons="$daemons $!" flag=
     done
     i=0
@@ -114,6 +115,7 @@ load_verbs() {
 # Records both programs. Without nodes, it records only how they start.
 train() {
     if [ -n "$with_nodes" ] && start_nodes; then
+        [ -n "$accept_plain" ] || RAFTCTL_TLS=$work/pki/admin
         training_verbs >"$work/verbs"
         load_verbs >"$work/load"
         run_raftctl "$(recording raftctl)" --endpoints "$first" shell -f "$work/verbs" || :

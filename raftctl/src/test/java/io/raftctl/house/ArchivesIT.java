@@ -259,6 +259,29 @@ class ArchivesIT {
     }
 
     @Test
+    void nodesThatOthersCouldReachRequireTls() throws Exception {
+        checkout.tool("id", "echo 1000");
+        checkout.tool("unshare", "exit 1");
+        checkout.java(
+                "jvm/other", "26", "case $* in *--listen*) echo \"$*\" >>~/nodes ;; esac\n" + JAVA);
+
+        assertThat(createForAllUsers()).exists();
+
+        assertThat(machine.resolve("nodes")).content().contains("--tls").doesNotContain("plain");
+    }
+
+    @Test
+    void archiveInAHomeDirectoryIsChecksummed() throws Exception {
+        checkout.java(
+                "jvm/other",
+                "26",
+                "case $* in *+VerifySharedSpaces*) echo checked; exit; esac\n" + JAVA);
+        assertThat(checkout.run("common/bin/cache", cache.toString()).exit()).isZero();
+
+        assertThat(checkout.run(CTL).out()).startsWith("checked");
+    }
+
+    @Test
     void cachesHoldNoCodeForThisProcessor() throws Exception {
         checkout.java("jvm/other", "26", JAVA);
 
