@@ -442,12 +442,14 @@ create_archive_later() (
     [ "${limit:-$memory}" -ge 3072 ] && ! [ -L "$user_cache" ] && owns "${user_cache%/*}" &&
         owns "$user_cache" && [ -z "$(find "$log" -mtime -1)" ] && umask 077 &&
         mkdir -p "$user_cache" && cd "$user_cache" && : >"$log" || exit
+    # shellcheck source=common/bin/detach.sh
+    . "$root/libexec/detach.sh"
     # The pause lets a short command finish first.
     # shellcheck disable=SC2016 # the inner shell expands them
-    env -i PATH="$PATH" JAVA_HOME="$runtime" \
+    leave_terminal env -i PATH="$PATH" JAVA_HOME="$runtime" \
         nice -n 19 /bin/sh -c 'trap "" HUP; sleep 2; "$1" "$2" raftctl && rm -f training.log' \
-        - "$root/libexec/cache" "$user_cache" >>"$log" 2>&1 &
-) </dev/null >/dev/null 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
+        - "$root/libexec/cache" "$user_cache" 9</dev/null >>"$log" 2>&1 &
+) </dev/null >/dev/null 2>&1
 
 # Somebody waits for this build, so it leaves out the client's jar and the daemon's archive.
 run_maven() {

@@ -107,9 +107,12 @@ training_verbs() {
         'dashboard --once' version --help 'wait healthy --timeout 5s' doctor
 }
 load_verbs() {
+    admin=$work/pki/admin etcd_tls=
+    [ -n "$accept_plain" ] ||
+        etcd_tls="--cacert '$admin/ca.crt' --cert '$admin/tls.crt' --key '$admin/tls.key'"
     [ -z "$loaded" ] || printf 'bench %s --keep --warmup 4ms --duration %s\n' W2 3s W3 1s W4 1s
     printf '%s\n' 'leader transfer r1' 'kv put key value' \
-        "import etcd --prefix key --yes --endpoints $first --to $first"
+        "import etcd --prefix key --yes --endpoints $first --to $first $etcd_tls"
 }
 
 # Records both programs. Without nodes, it records only how they start.

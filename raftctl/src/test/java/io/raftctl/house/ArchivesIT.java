@@ -163,7 +163,8 @@ class ArchivesIT {
                 esac
                 %s""".formatted(machine, gate, JAVA));
         checkout.having("cat").with("RAFTCTL_PASSWORD", "secret");
-        checkout.tool("both", "{ \"$1\" & \"$1\"; } 2>&1 3>&1 | cat");
+        checkout.having("bash")
+                .tool("both", "bash -c '{ \"$0\" & \"$0\"; } 2>&1 3>&1 200>&1 | cat' \"$1\"");
 
         Ended first = checkout.run(machine + "/bin/both", raftctl);
 
@@ -175,6 +176,19 @@ class ArchivesIT {
                 .until(() -> Files.notExists(cache.resolve("training.log")));
         assertThat(archiveOf(raftctl)).startsWith(cache).isNotEmptyFile();
         assertThat(machine.resolve("trainings")).hasContent("no password");
+    }
+
+    @Test
+    void requestWaitsForAnotherTraining() throws Exception {
+        checkout.java("jvm/other", "26", JAVA);
+        Path lock = Files.createDirectories(cache).resolve("training.pid");
+        Files.createSymbolicLink(lock, Path.of("" + ProcessHandle.current().pid()));
+        checkout.tool("sleep", "rm -f '" + lock + "'");
+
+        Ended ended = checkout.run("common/bin/cache", cache.toString());
+
+        assertThat(ended.err()).contains("waiting for another process");
+        assertThat(archiveOf(DAEMON)).startsWith(cache);
     }
 
     @Test

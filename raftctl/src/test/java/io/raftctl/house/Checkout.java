@@ -32,6 +32,7 @@ final class Checkout {
                 "pom.xml",
                 "common/bin/launch.sh",
                 "common/bin/train.sh",
+                "common/bin/detach.sh",
                 "common/bin/cache",
                 "raftd/bin/raftd",
                 "raftctl/bin/raftctl",
