@@ -118,6 +118,6 @@ class LoginTest {
     @Test
     void httpsDemandsTls() {
         assertThatThrownBy(() -> new ClusterClient(ClientOptions.of("https://127.0.0.1:1")))
-                .hasMessageContaining("demands TLS");
+                .hasMessageContaining("requires TLS");
     }
 }

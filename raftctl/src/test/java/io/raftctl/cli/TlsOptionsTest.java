@@ -59,7 +59,7 @@ class TlsOptionsTest {
                             .exit())
                     .isZero();
             Cli.Result result = cli.run(line.replace("NODE", node).split(" "));
-            assertThat(result.err()).contains("demands TLS", "--tls DIR");
+            assertThat(result.err()).contains("requires TLS", "--tls DIR");
             assertThat(result.exit()).isEqualTo(2);
             assertThat(cluster.node(1).greetings()).isZero();
         }

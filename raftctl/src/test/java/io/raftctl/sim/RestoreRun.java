@@ -356,7 +356,7 @@ final class RestoreRun implements AutoCloseable {
         }
         Workstation.Result again = restoreInto(file, data);
         assertThat(again.exit()).as("%s", again).isEqualTo(6);
-        assertThat(again.json().toString()).contains("give a new or empty directory");
+        assertThat(again.json().toString()).contains("to a new or empty directory");
     }
 
     private SortedMap<String, StoredKey> keysIn(Path data) throws IOException {

@@ -147,8 +147,8 @@ class ConfigFileTest {
             data = "~/raftd"         | does not expand                | write the full path
             data = "/d/$NODE"        | does not expand                | write the full path
             data = "file:///d"       | is a URL                       | write the full path
-            data = "/d\u00a0"        | stray blank                    | remove it
-            data = "/d\\n"           | '/d\\x0a' has a stray blank    | remove it
+            data = "/d\u00a0"        | stray space                    | remove it
+            data = "/d\\n"           | '/d\\x0a' has a stray space    | remove it
             log-level = "\\u001b[0m" | '\\x1b[0m' is not              | error, warn
             """)
     void namesCauseAndCorrection(String line, String cause, String next) {

@@ -259,7 +259,7 @@ class AutopilotScenarioTest {
         }
         world.run(MINUTE);
         assertThat(steps).isEmpty();
-        assertThat(status(spare).alarms().hint()).asString().contains("leads without --autopilot");
+        assertThat(status(spare).alarms().hint()).asString().contains("lacks --autopilot");
     }
 
     @Test

@@ -86,7 +86,7 @@ class MergingImportTest {
         Cli.Result result = merge(etcd.file());
 
         assertThat(result.exit()).isEqualTo(ErrorCode.PARTLY_DONE.exit());
-        assertThat(result.err()).contains("the copy is made", "etcdctl snapshot save");
+        assertThat(result.err()).contains("the copy was made", "etcdctl snapshot save");
         assertThat(storedKeys()).containsExactly("a");
     }
 

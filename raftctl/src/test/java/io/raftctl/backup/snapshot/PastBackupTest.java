@@ -78,7 +78,7 @@ class PastBackupTest {
         assertThat(save(tokyo, "--at", "07:30").err())
                 .contains("15h3m ago; for your local time, use --at '07:30+09:00'");
         assertThat(save(tokyo, "--at", "2023-11-15 07:30").err())
-                .contains("is in the future", "give --at '2023-11-15 07:30+09:00'");
+                .contains("is in the future", "use --at '2023-11-15 07:30+09:00'");
         assertThat(save(tokyo, "--at", "2023-11-15 07:30+09:00").out()).contains("index 21 ");
     }
 

@@ -193,7 +193,7 @@ class SnapshotSaveCommandTest {
         Files.createDirectory(file());
         Result directory = save("--stale");
         assertThat(directory.exit()).isEqualTo(2);
-        assertThat(directory.err()).contains("takes only current ones");
+        assertThat(directory.err()).contains("only an up-to-date backup");
         Files.delete(file());
         Files.createSymbolicLink(file(), Path.of("/dev/null"));
         assertThat(save("--overwrite").exit()).isEqualTo(2);
