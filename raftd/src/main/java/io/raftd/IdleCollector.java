@@ -1,5 +1,6 @@
 package io.raftd;
 
+import io.netty.util.concurrent.Ticker;
 import io.raftd.logging.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.Executors;
@@ -59,9 +60,9 @@ final class IdleCollector implements Runnable {
     }
 
     private static long collectNow() {
-        long start = System.nanoTime();
+        long start = Ticker.systemTicker().nanoTime();
         Runtime.getRuntime().gc();
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+        return TimeUnit.NANOSECONDS.toMillis(Ticker.systemTicker().nanoTime() - start);
     }
 
     @Override

@@ -79,7 +79,7 @@ class HabitsIT {
         assertThat(out("snapshot install n1 --dry-run")).contains("unchanged");
         assertThat(daemons.inside("snapshot", "install", "n1", "--force", "--dry-run")
                         .err())
-                .contains("n1 leads");
+                .contains("n1 is the leader");
 
         Path pki = daemons.directory().resolve("pki");
         out("tls init " + pki + " n1=127.0.0.1:1");

@@ -75,7 +75,7 @@ class StartStopIT extends ScriptedNode {
         assertThat(succeed(killed + "until " + status + " || [ $? = 1 ]; do :; done")
                         .out())
                 .endsWith("pid exists\n");
-        assertFails("raftd start --data n1", 2, "--id n1 --listen " + address);
+        assertThat(succeed("raftd start --data n1").out()).startsWith("raftd ready id=n1");
     }
 
     @Test

@@ -41,9 +41,9 @@ class UsersIT {
         user add app:one                                 | 0 | unchanged
         user add app:one --dry-run                       | 0 | unchanged
         user add root --new-password-file DIR/root       | 0 | unchanged
-        user add app                                     | 7 | exists already
-        user add app --no-password                       | 7 | exists already
-        user add app:two                                 | 7 | exists already
+        user add app                                     | 7 | already exists
+        user add app --no-password                       | 7 | already exists
+        user add app:two                                 | 7 | already exists
         role add app                                     | 0 | Added
         role add app                                     | 0 | unchanged
         role grant-permission app read app/ --dry-run    | 0 | app read --prefix app/
@@ -67,7 +67,7 @@ class UsersIT {
         auth status                    | 0 | on, with 2 users
         user list -o jsonl             | 0 | "name":"root","hasPassword":true,"roles":["root"]
         user add app:one               | 0 | unchanged
-        user add app:two               | 7 | exists already
+        user add app:two               | 7 | already exists
         role list                      | 0 | built-in
         role get app                   | 0 | readwrite  the prefix 'app/'
         user delete root -y            | 6 | auth disable

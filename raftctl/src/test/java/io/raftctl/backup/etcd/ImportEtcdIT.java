@@ -283,7 +283,7 @@ class ImportEtcdIT {
             etcd.delete("c");
             assertFailed(importFile(etcd.backup(), ""), 2, "Replace the keys of the last import");
             assertFailed(
-                    importFile(etcd.file(), "--yes"), 11, "is no backup", "deleted 1 key ('c')");
+                    importFile(etcd.file(), "--yes"), 11, "is not a backup", "deleted 1 key ('c')");
             assertThat(all(raftd).getKvsList().equals(etcd.keys())).isTrue();
             assertThat(all(raftd).getHeader().getRevision()).isEqualTo(5_000_005);
 
