@@ -10,6 +10,7 @@ import io.raftctl.cli.output.Json;
 import io.raftctl.cli.output.Output;
 import io.raftctl.cli.output.TextPage;
 import io.raftd.protocol.ErrorCode;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

@@ -2,6 +2,7 @@ package io.raftd;
 
 import io.netty.util.concurrent.Ticker;
 import io.raftd.logging.DaemonThreads;
+
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;

@@ -2,6 +2,7 @@ package io.raftd.tls;
 
 import io.raftd.files.FileProblem;
 import io.raftd.text.Phrases;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,7 @@
 package io.raftctl.cli;
 
 import io.raftd.text.Step;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,6 +3,7 @@ package io.raftctl.members;
 import io.raftctl.cli.Failure;
 import io.raftd.protocol.Endpoint;
 import io.raftd.text.TypedText;
+
 import org.jspecify.annotations.Nullable;
 
 /** A node and its address on the command line: {@code ID HOST:PORT} or {@code ID=HOST:PORT}. */

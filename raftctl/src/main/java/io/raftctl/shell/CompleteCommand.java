@@ -12,6 +12,7 @@ import io.raftctl.lab.playground.LocalNode;
 import io.raftd.protocol.NodeId;
 import io.raftd.protocol.wire.Status;
 import io.raftd.units.Quantities;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -4,6 +4,7 @@ import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

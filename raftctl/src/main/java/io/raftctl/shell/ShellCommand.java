@@ -9,6 +9,7 @@ import io.raftctl.cli.Verb;
 import io.raftd.files.FileProblem;
 import io.raftd.files.TextFile;
 import io.raftd.protocol.ErrorCode;
+
 import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.raftctl.e2e;
 import io.raftctl.cli.Cli;
 import io.raftd.testing.Ended;
 import io.raftd.testing.Subprocess;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

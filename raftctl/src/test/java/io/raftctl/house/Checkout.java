@@ -3,6 +3,7 @@ package io.raftctl.house;
 import io.raftd.testing.Ended;
 import io.raftd.testing.Running;
 import io.raftd.testing.Subprocess;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package io.raftctl.reference;
 
 import io.raftctl.cli.ConnectionOptions;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;

@@ -1,6 +1,7 @@
 package io.raftd.etcd;
 
 import com.google.protobuf.Message;
+
 import io.netty.channel.EventLoop;
 import io.raftd.capacity.clients.ClientMeter;
 import io.raftd.capacity.clients.Pool;
@@ -31,6 +32,7 @@ import io.raftd.server.SweepTimer;
 import io.raftd.server.access.PasswordLogins;
 import io.raftd.server.store.StoreServices;
 import io.raftd.transport.PeerLinks;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -5,6 +5,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.server.LocalRequests;
+
 import java.util.ArrayDeque;
 import java.util.EnumMap;
 import java.util.HashMap;

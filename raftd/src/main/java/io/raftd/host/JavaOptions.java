@@ -1,6 +1,7 @@
 package io.raftd.host;
 
 import io.raftd.config.ExitException;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

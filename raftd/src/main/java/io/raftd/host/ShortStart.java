@@ -11,6 +11,7 @@ import io.raftd.storage.file.DirectoryLock;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.text.ShellWord;
 import io.raftd.text.TerminalText;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

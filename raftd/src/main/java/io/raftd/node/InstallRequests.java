@@ -11,6 +11,7 @@ import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.text.Step;
+
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 

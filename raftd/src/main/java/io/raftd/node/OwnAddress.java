@@ -6,6 +6,7 @@ import io.raftd.raft.model.Member;
 import io.raftd.text.Advice;
 import io.raftd.text.HostPort;
 import io.raftd.text.Step;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,6 +5,7 @@ import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.SnapshotUpload;
+
 import java.util.Locale;
 import java.util.stream.Collectors;
 

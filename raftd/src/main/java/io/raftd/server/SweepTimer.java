@@ -2,6 +2,7 @@ package io.raftd.server;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
+
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 

@@ -4,6 +4,7 @@ import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.wire.Request;
 import io.raftd.server.LocalRequests;
 import io.raftd.transport.ForwardingLink;
+
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 

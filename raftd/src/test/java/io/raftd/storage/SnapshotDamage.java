@@ -1,6 +1,7 @@
 package io.raftd.storage;
 
 import io.raftd.storage.snapshot.SnapshotWriter;
+
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 

@@ -6,6 +6,7 @@ import io.raftctl.cli.Flag;
 import io.raftctl.cli.Option;
 import io.raftctl.cli.PasswordInput;
 import io.raftctl.cli.Syntax;
+
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 

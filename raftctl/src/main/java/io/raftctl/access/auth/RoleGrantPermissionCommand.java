@@ -9,6 +9,7 @@ import io.raftd.protocol.wire.AuthChange.Action;
 import io.raftd.protocol.wire.KeyPermission;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Step;
+
 import java.util.Locale;
 
 /** {@code raftctl role grant-permission} lets a role read or write some keys. */

@@ -2,6 +2,7 @@ package io.raftctl.access.context;
 
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,6 +6,7 @@ import io.raftctl.cli.output.TextPage;
 import io.raftd.protocol.Endpoint;
 import io.raftd.text.ShellWord;
 import io.raftd.tls.HostNames;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.NodeId;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.TypedText;
+
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -8,6 +8,7 @@ import io.raftctl.cli.Value;
 import io.raftd.text.ShellWord;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateClaims;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

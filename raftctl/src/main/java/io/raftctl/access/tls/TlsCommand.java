@@ -2,6 +2,7 @@ package io.raftctl.access.tls;
 
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
+
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl tls}: groups the subcommands that manage certificates. */

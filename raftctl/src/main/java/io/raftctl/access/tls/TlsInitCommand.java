@@ -5,6 +5,7 @@ import io.raftctl.cli.Value;
 import io.raftd.protocol.Endpoint;
 import io.raftd.text.Phrases;
 import io.raftd.text.ShellWord;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,6 +7,7 @@ import io.raftctl.cli.Value;
 import io.raftd.protocol.Endpoint;
 import io.raftd.tls.CertificateClaims;
 import io.raftd.tls.HostNames;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,14 @@
 package io.raftctl.backup.etcd;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

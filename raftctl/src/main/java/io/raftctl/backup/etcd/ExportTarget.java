@@ -1,6 +1,7 @@
 package io.raftctl.backup.etcd;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.storage.keys.KeyTally;
 import io.raftd.etcd.client.GrpcClient;
@@ -20,6 +21,7 @@ import io.raftd.etcd.wire.TxnResponse;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.KeyValue;
+
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;

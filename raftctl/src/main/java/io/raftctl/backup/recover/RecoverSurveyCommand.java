@@ -6,6 +6,7 @@ import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Value;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.ErrorCode;
+
 import java.nio.file.Path;
 
 /**

@@ -6,6 +6,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.quorum.Voters;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

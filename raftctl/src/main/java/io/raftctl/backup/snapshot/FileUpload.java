@@ -1,6 +1,7 @@
 package io.raftctl.backup.snapshot;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.GeneralSteps;
@@ -15,6 +16,7 @@ import io.raftd.protocol.wire.SnapshotUpload;
 import io.raftd.protocol.wire.SnapshotUpload.Step;
 import io.raftd.protocol.wire.SnapshotUploaded;
 import io.raftd.protocol.wire.SnapshotUploaded.State;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

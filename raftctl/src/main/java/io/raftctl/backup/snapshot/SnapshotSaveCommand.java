@@ -26,6 +26,7 @@ import io.raftd.protocol.wire.BackupMade;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Step;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

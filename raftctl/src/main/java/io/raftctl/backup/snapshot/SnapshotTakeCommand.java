@@ -21,6 +21,7 @@ import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.text.NameColumn;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

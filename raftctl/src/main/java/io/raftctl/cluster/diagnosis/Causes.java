@@ -2,6 +2,7 @@ package io.raftctl.cluster.diagnosis;
 
 import io.raftctl.cluster.view.ClusterView;
 import io.raftctl.cluster.view.NodeView;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -5,6 +5,7 @@ import io.raftctl.cluster.view.Quorum;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

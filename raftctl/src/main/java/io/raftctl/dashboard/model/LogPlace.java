@@ -3,6 +3,7 @@ package io.raftctl.dashboard.model;
 import io.raftctl.log.RecentEntries.Line;
 import io.raftd.text.InvalidInputException;
 import io.raftd.units.Times;
+
 import java.time.Instant;
 
 /** A place in the log to which the operator wants to go. */

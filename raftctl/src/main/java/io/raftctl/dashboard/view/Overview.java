@@ -15,6 +15,7 @@ import io.raftctl.dashboard.canvas.Sparkline;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
 import io.raftd.protocol.wire.Status;
+
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

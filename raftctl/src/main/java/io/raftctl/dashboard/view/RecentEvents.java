@@ -12,6 +12,7 @@ import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

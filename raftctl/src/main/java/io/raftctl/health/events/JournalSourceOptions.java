@@ -10,6 +10,7 @@ import io.raftctl.cluster.timeline.CollectedEvents.Unread;
 import io.raftd.client.ClusterClient;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;

@@ -3,6 +3,7 @@ package io.raftctl.keys.kv;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.output.JsonFields;
 import io.raftctl.storage.files.InputFile;
@@ -16,6 +17,7 @@ import io.raftd.keys.LockKeys;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package io.raftctl.keys.kv;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.storage.keys.Store;
 import io.raftd.client.ClusterClient;
@@ -12,6 +13,7 @@ import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,7 @@
 package io.raftctl.keys.kv;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Option;
@@ -11,6 +12,7 @@ import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
 import io.raftd.text.ShellWord;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;

@@ -13,6 +13,7 @@ import io.raftd.client.Outcome;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Got;
+
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -1,6 +1,7 @@
 package io.raftctl.keys.kv;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Option;

@@ -1,6 +1,7 @@
 package io.raftctl.keys.kv;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Effect;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.TypedKey;
@@ -12,6 +13,7 @@ import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.ShellWord;
 import io.raftd.text.Step;
+
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

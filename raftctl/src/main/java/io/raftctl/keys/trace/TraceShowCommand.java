@@ -9,6 +9,7 @@ import io.raftctl.cluster.Inquiry;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
+
 import java.util.List;
 
 /**

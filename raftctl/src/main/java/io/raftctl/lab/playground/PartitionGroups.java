@@ -3,6 +3,7 @@ package io.raftctl.lab.playground;
 import io.raftctl.cli.Failure;
 import io.raftd.protocol.wire.Faults;
 import io.raftd.text.TypedText;
+
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -28,6 +28,7 @@ import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.text.TypedText;
 import io.raftd.units.Times;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -8,6 +8,7 @@ import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.offline.RestoredCluster;
 import io.raftd.storage.snapshot.SnapshotHeader;
 import io.raftd.text.Phrases;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -6,6 +6,7 @@ import io.raftd.kv.NewClusterState;
 import io.raftd.storage.snapshot.DamagedSnapshotException;
 import io.raftd.storage.snapshot.SnapshotHeader;
 import io.raftd.storage.snapshot.SnapshotReader;
+
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;

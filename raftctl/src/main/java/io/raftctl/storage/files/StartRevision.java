@@ -3,6 +3,7 @@ package io.raftctl.storage.files;
 import io.raftctl.storage.DirectoryException;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.protocol.ErrorCode;
+
 import org.jspecify.annotations.Nullable;
 
 /**

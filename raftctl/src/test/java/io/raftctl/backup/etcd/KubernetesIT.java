@@ -140,7 +140,7 @@ class KubernetesIT {
                                 "--file",
                                 programs.directory() + "/old/member/snap/db")
                         .err())
-                .contains("the copy was made, but the file is no backup");
+                .contains("the copy was made, but the file is not a backup");
         node.stop();
         daemons.move("n1", 1).start();
         scaleTo(4);

@@ -15,6 +15,7 @@ import io.raftd.etcd.rpc.RpcMethod;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.security.Credentials;
 import io.raftd.server.SweepTimer;
+
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;

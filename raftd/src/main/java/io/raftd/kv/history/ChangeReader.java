@@ -2,6 +2,7 @@ package io.raftd.kv.history;
 
 import io.raftd.files.FileProblem;
 import io.raftd.node.port.HistoryFiles;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.raftd.storage.file;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.text.Advice;
 import io.raftd.text.Step;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;

@@ -2,6 +2,7 @@ package io.raftd.storage.file;
 
 import io.raftd.node.port.DiskPlan;
 import io.raftd.storage.file.DataFiles.NoSpaceException;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 

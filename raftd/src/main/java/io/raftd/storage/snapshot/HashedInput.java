@@ -1,6 +1,7 @@
 package io.raftd.storage.snapshot;
 
 import io.raftd.files.Sha256;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayDeque;
