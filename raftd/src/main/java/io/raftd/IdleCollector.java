@@ -1,8 +1,9 @@
 package io.raftd;
 
-import io.netty.util.concurrent.Ticker;
 import io.raftd.logging.DaemonThreads;
 
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +27,7 @@ final class IdleCollector implements Runnable {
     /** A collection takes 40 ms of CPU time, and a busy machine can stretch that tenfold. */
     private static final Duration LEAST_ELECTION_TIMEOUT = Duration.ofSeconds(1);
 
-    /** After a collection that takes longer, there are no more. */
+    /** After a longer pause, there are no more collections. */
     static final long LONGEST_MS = 150;
 
     private static final long PERIOD_SECONDS = 5;
@@ -37,7 +38,7 @@ final class IdleCollector implements Runnable {
     private long live;
     private boolean tooSlow;
 
-    /** {@code collect} returns how long it has taken, in ms. */
+    /** {@code collect} returns how long it has paused the node, in ms. */
     IdleCollector(LongSupplier heapInUse, LongSupplier collect) {
         this.heapInUse = heapInUse;
         this.collect = collect;
@@ -61,9 +62,16 @@ final class IdleCollector implements Runnable {
     }
 
     private static long collectNow() {
-        long start = Ticker.systemTicker().nanoTime();
+        long before = pausedMs();
         Runtime.getRuntime().gc();
-        return TimeUnit.NANOSECONDS.toMillis(Ticker.systemTicker().nanoTime() - start);
+        return pausedMs() - before;
+    }
+
+    /** A clock would also count the work that G1 does while the node runs on. */
+    private static long pausedMs() {
+        return ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .mapToLong(GarbageCollectorMXBean::getCollectionTime)
+                .sum();
     }
 
     @Override
