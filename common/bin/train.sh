@@ -49,9 +49,11 @@ lacks() {
 # recording PROGRAM: prints the JVM flag that records what PROGRAM loads, if it lacks its archive.
 recording() { ! lacks "$1" || echo "-XX:AOTCacheOutput=$work/$1.aot"; }
 
-# run_raftd FLAG ARGUMENT...: replaces this shell with raftd, and gives the JVM one more flag.
+# run_raftd FLAG ARGUMENT...: replaces this shell with raftd, and gives the JVM one more flag. Like
+# the launcher, it ignores SIGHUP, so that the archive has the code that takes the signal back.
 # shellcheck disable=SC2086 # word splitting is intended
 run_raftd() {
+    trap '' HUP
     class_path raftd
     flag=$1 && shift
     exec "$java_home/bin/java" ${flag:+"$flag"} $unsafe_flags $raftd_flags $aot_flags \
