@@ -196,12 +196,12 @@ class PackagesIT {
         dist.run("""
                 git clone -q '%s/../../..' clone
                 cd clone
-                mvn -B -q --offline -Pdist -DskipChecks -DskipTraining -Drevision=2.0.0-rc1 package
+                mvn -B -q --offline -Pdist -DskipChecks -DskipTraining -Drevision=2.1.0-rc1 package
                 mv raftctl/target/dist/* ..""".formatted(BuiltPackages.directory()));
 
         assertThat(dist.run("ls; sha256sum --check SHA256SUMS")).doesNotContain("~");
         assertThat(dist.run("dpkg-deb -f *.deb Version; rpm -qp --qf '%{VERSION}' *.rpm"))
-                .isEqualTo("2.0.0~rc1\n2.0.0~rc1");
+                .isEqualTo("2.1.0~rc1\n2.1.0~rc1");
     }
 
     @Test
