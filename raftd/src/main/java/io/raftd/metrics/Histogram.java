@@ -16,6 +16,9 @@ public final class Histogram {
     private final long windowNs;
     private final AtomicReferenceArray<@Nullable Window> windows = new AtomicReferenceArray<>(2);
 
+    /** The sum of both windows. It takes 36 KiB, so every summary reuses it. */
+    private final org.HdrHistogram.Histogram all = new org.HdrHistogram.Histogram(LONGEST, DIGITS);
+
     /** The values of one time window. Window n starts at {@code n * windowNs}. */
     private record Window(long number, AtomicHistogram values) {}
 
@@ -39,8 +42,8 @@ public final class Histogram {
     }
 
     /** Summarizes the window that contains {@code now} and the window before it. */
-    public Summary summary(long now) {
-        var all = new org.HdrHistogram.Histogram(LONGEST, DIGITS);
+    public synchronized Summary summary(long now) {
+        all.reset();
         for (int slot = 0; slot < 2; slot++) {
             Window window = windows.get(slot);
             if (window != null && window.number >= Math.floorDiv(now, windowNs) - 1) {

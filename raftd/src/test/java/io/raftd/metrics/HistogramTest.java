@@ -3,7 +3,9 @@ package io.raftd.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import io.raftd.metrics.Histogram.Summary;
+import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -84,6 +86,19 @@ class HistogramTest {
         }
         writer.join();
         assertThat(histogram.summary(0).count()).isEqualTo(100_000);
+    }
+
+    /** An idle node asks several times a second, so this would be most of its garbage. */
+    @Test
+    void summaryAllocatesNoBuckets() {
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        histogram.record(0, 5);
+        histogram.summary(0);
+        long before = threads.getCurrentThreadAllocatedBytes();
+        Summary summary = histogram.summary(0);
+        long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+        assertThat(summary).isEqualTo(new Summary(1, 5, 5));
+        assertThat(allocated).isLessThan(4096);
     }
 
     @Test
