@@ -120,7 +120,12 @@ final class PartFiles {
         }
     }
 
-    private List<String> parts() throws IOException {
+    /** Deletes a file that has failed. */
+    void discard(String part, IOException cause) {
+        discard.accept(part, cause);
+    }
+
+    List<String> parts() throws IOException {
         return among(files.list(DirectoryLayout.SNAPSHOTS));
     }
 

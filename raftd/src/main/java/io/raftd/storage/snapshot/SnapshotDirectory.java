@@ -5,7 +5,6 @@ import io.raftd.names.SnapshotStep;
 import io.raftd.node.port.SnapshotStore;
 import io.raftd.node.port.SnapshotWork;
 import io.raftd.node.port.StateMachine;
-import io.raftd.node.port.StateTooLarge;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.file.ArchivedFiles;
@@ -19,12 +18,9 @@ import io.raftd.storage.file.FileInput;
 import io.raftd.storage.file.KnownFile;
 import io.raftd.storage.file.SpaceReservations;
 import io.raftd.storage.history.HistoryDirectory;
-import io.raftd.text.Phrases;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
@@ -32,7 +28,6 @@ import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -66,6 +61,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     private final SpaceReservations reservations;
     private final HistoryDirectory history;
     private final PartFiles parts;
+    private final UploadedFiles uploads;
     private volatile @Nullable UUID cluster;
     private volatile @Nullable Snapshot newest;
     private volatile @Nullable Snapshot damaged;
@@ -91,6 +87,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         this.reservations = reservations;
         this.history = history;
         parts = new PartFiles(files, reservations, this::discard);
+        uploads = new UploadedFiles(files, reservations, parts, this::source);
     }
 
     /**
@@ -380,54 +377,13 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     public synchronized long stageUpload(
             Snapshot snapshot, long offset, byte[] bytes, StateMachine reader) throws IOException {
         checkOpen();
-        // Unlike the leader's snapshot, a file is never the node's only way to catch up.
-        if (offset == 0
-                && !reservations.leavesReserve(
-                        files, DirectoryLayout.SNAPSHOTS, snapshot.bytes())) {
-            throw new IOException(
-                    "its " + Phrases.size(snapshot.bytes()) + " would use up the disk's reserve");
-        }
-        if (offset + bytes.length == snapshot.bytes()) {
-            String part = PartFiles.part(snapshot);
-            InputStream stored =
-                    offset == 0 ? InputStream.nullInputStream() : new FileInput(source(part));
-            try {
-                Optional<String> why = new SnapshotReader(
-                                new SequenceInputStream(stored, new ByteArrayInputStream(bytes)))
-                        .parsePart(state -> Optional.ofNullable(reader.whyUnfitForReplica(state)));
-                if (why.isPresent()) {
-                    throw new IOException(why.get());
-                }
-            } catch (IOException e) {
-                discard(part, e);
-                throw e;
-            }
-        }
-        return parts.stage(snapshot, offset, bytes);
+        return uploads.stage(snapshot, offset, bytes, reader);
     }
 
     @Override
     public synchronized boolean discardForeign(UUID own) throws IOException {
         checkOpen();
-        boolean found = false;
-        for (String part : PartFiles.among(files.list(DirectoryLayout.SNAPSHOTS))) {
-            if (!isFrom(own, part)) {
-                files.delete(part);
-                found = true;
-            }
-        }
-        return found;
-    }
-
-    private boolean isFrom(UUID own, String part) throws IOException {
-        try {
-            return new SnapshotReader(new FileInput(source(part)))
-                    .header()
-                    .cluster()
-                    .equals(own);
-        } catch (DamagedSnapshotException noHeader) {
-            return false;
-        }
+        return uploads.discardForeign(own);
     }
 
     @Override
@@ -455,24 +411,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     public synchronized boolean keepStaged(Snapshot snapshot, UUID of, StateMachine reader)
             throws IOException {
         checkOpen();
-        String part = PartFiles.part(snapshot);
-        ArrivalCheck once = new ArrivalCheck(snapshot, of, reader, false, source(part), meter);
-        try {
-            once.follow(Math.min(files.size(part), snapshot.bytes()));
-            if (!once.isLoadable()) {
-                files.delete(part);
-                return false;
-            }
-        } catch (StateTooLarge e) {
-            // The next start would take a whole file for one that has passed.
-            files.delete(part);
-            throw e;
-        } finally {
-            once.cancel();
-        }
-        parts.fsyncPart(part);
-        files.fsyncDirectory(DirectoryLayout.SNAPSHOTS);
-        return true;
+        return uploads.keep(snapshot, of, reader, meter);
     }
 
     @Override
