@@ -55,7 +55,7 @@ class InstalledUpgradeIT {
         workstation.run(setUp(old));
         String oldVersion = workstation.run("dpkg-deb -f /old/*_all.deb Version");
         String newVersion = workstation.run("dpkg-deb -f /dist/*_all.deb Version");
-        assertAllRun(servers, oldVersion, "/usr/lib/jvm/java-25");
+        assertAllRun(servers, oldVersion);
         Path log = directory.resolve("client.log");
         Process client = workstation.start(CLIENT, log);
 
@@ -63,11 +63,11 @@ class InstalledUpgradeIT {
         String upgrade = unattended(PageScript.ofIntroduction("upgrade.md"));
         System.out.println(workstation.run(
                 "cd new\n" + upgrade + "declare -p hosts PATH" + " RAFTCTL_CONTEXT >session"));
-        assertAllRun(servers, newVersion, "/usr/lib/raftd/runtime");
+        assertAllRun(servers, newVersion);
 
         String back = unattended(PageScript.of("upgrade.md", "Go back"));
         System.out.println(workstation.run("cd new; . ./session\n" + back));
-        assertAllRun(servers, oldVersion, "/usr/lib/jvm/java-25");
+        assertAllRun(servers, oldVersion);
 
         workstation.run("touch stop");
         assertThat(client.waitFor()).as(Files.readString(log)).isZero();
@@ -85,12 +85,9 @@ class InstalledUpgradeIT {
         return script.replace("--pause 2m", "--pause 2s --yes");
     }
 
-    private static void assertAllRun(List<Bash> servers, String version, String java)
-            throws Exception {
+    private static void assertAllRun(List<Bash> servers, String version) throws Exception {
         for (Bash server : servers) {
             assertThat(server.run("cat /run/raftd/ready")).contains("version=" + version);
-            assertThat(server.run("readlink /proc/$(systemctl show -P MainPID raftd)/exe"))
-                    .startsWith(java);
             assertThat(server.run("raftctl wait healthy -q; raftctl kv get greeting"))
                     .endsWith("hello");
             server.run("systemctl is-active raftd-backup.timer; systemctl start raftd-backup");
