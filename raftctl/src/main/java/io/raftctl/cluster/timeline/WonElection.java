@@ -164,8 +164,9 @@ record WonElection(
      *
      * <p>A node's answer is taken from its recorded vote, or else from its last recorded pre-vote.
      * A pre-vote that was refused for a stale term is ignored, because that request arrived too
-     * late to matter. If the journals have neither a vote nor a pre-vote of a node, the answer is
-     * taken from the winner's report of the election. The report lists each refusal as a node id
+     * late to matter. So is one from before the winner last heard from a leader, which belongs to
+     * an earlier attempt. If the journals have neither a vote nor a pre-vote of a node, the answer
+     * is taken from the winner's report of the election. The report lists each refusal as a node id
      * and a reason, such as {@code n4 log_behind}.
      */
     List<Refusal> refusals() {
@@ -179,10 +180,12 @@ record WonElection(
             }
         }
         List<Refusal> refusals = new ArrayList<>();
+        long heardMs = winnerHeardMs();
         last.forEach((voter, e) -> {
             String reason = e.reason();
-            boolean late = e.is(EventType.PREVOTE) && "stale_term".equals(reason);
-            if (!e.isGranted() && reason != null && !late) {
+            boolean unrelated = e.is(EventType.PREVOTE)
+                    && ("stale_term".equals(reason) || e.happenedMs() < heardMs);
+            if (!e.isGranted() && reason != null && !unrelated) {
                 refusals.add(new Refusal(voter, reason));
             }
         });
@@ -194,5 +197,14 @@ record WonElection(
             }
         }
         return refusals;
+    }
+
+    /** Returns when the winner last heard from a leader, or the earliest time if unknown. */
+    private long winnerHeardMs() {
+        return contacts().stream()
+                .filter(contact -> contact.node.equals(leader) && contact.leader != null)
+                .mapToLong(contact -> contact.source.happenedMs() - contact.silentMs)
+                .min()
+                .orElse(isTransfer() ? timeMs : Long.MIN_VALUE);
     }
 }

@@ -103,7 +103,7 @@ public final class MemberMessagesCommand extends Verb {
             String time = Text.clock(startedMs, globals().machine().currentTimeMillis());
             globals()
                     .warn(id + " started at " + time
-                            + "; any earlier messages are only in its own log");
+                            + "; earlier messages are only in its log file or journald");
         }
     }
 

@@ -486,6 +486,23 @@ class ElectionHistoryTest {
                 .doesNotContain("n6 refused");
     }
 
+    /** A restarted node asks for pre-votes of the next term, which it may win much later. */
+    @Test
+    void ignoresARefusalFromBeforeTheWinnerLastHeardFromTheLeader() {
+        Object[] refusal = {
+            "candidate", "n2", "voter", "n1", "granted", false, "reason", "leader_alive"
+        };
+        JournalFixture journals = new JournalFixture()
+                .firstTerm()
+                .event("n1", "prevote", 2, refusal)
+                .pause(53_000)
+                .silence("n2", 1, "n1", 1200)
+                .campaigns("n2", 2, false)
+                .vote("n3", "n2", 2, null)
+                .wins("n2", 2, 4, "n2", "n3");
+        assertThat(last(journals.all()).refusals()).isEmpty();
+    }
+
     @Test
     void explainsSingleNodeElection() {
         JournalFixture journals =
