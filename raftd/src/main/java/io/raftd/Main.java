@@ -138,7 +138,7 @@ public final class Main {
         if (verb == Verb.RESTART) {
             if (startsNoNode && ConfigFile.isReadOnce(invocation.config())) {
                 throw ExitException.usage(
-                        "with a JVM agent's port, a restart must read its configuration twice",
+                        "cannot restart with a piped configuration while a JVM agent uses a port",
                         "pass a file to --config");
             }
             try {

@@ -385,7 +385,7 @@ final class Service {
                 && cause instanceof StorageFailure failure
                 && failure.kind() == StorageFailure.Kind.CORRUPT) {
             Advice advice = Advice.of(
-                    failure.advice().problem(), "start the node again, so that it rebuilds");
+                    failure.advice().problem(), "start the node again to rebuild its log");
             exit.completeExceptionally(new ExitException(
                     ExitCode.DISK_FAILED, advice.within("data directory " + config.data())));
         } else {
@@ -484,10 +484,10 @@ final class Service {
                     .join()) {
                 long ms = elapsedMs.getAsLong();
                 if (!limit.waitsOn(ms, running.isRepairing(), running.snapshotBytes())) {
-                    log.warn("the disk is still busy after {} ms; waiting no longer", ms);
+                    log.warn("the disk is still busy after {} ms; giving up", ms);
                     break;
                 }
-                log.warn("still rewriting lost files; a second signal would leave them lost");
+                log.warn("still rewriting lost files; a second signal would abort the repair");
                 if (stopping.get()) {
                     monitors.forEach(NodeMonitor::stopDelayed);
                 }

@@ -100,7 +100,7 @@ final class PinnedConnection {
             opened(current, welcome, now);
         }
         if (unanswered > 0 && now - Math.max(busySince, current.lastAnswerAt()) > timeout / 2) {
-            current.fail(ErrorCode.UNREACHABLE, Advice.of("no answer for half the timeout"));
+            current.fail(ErrorCode.UNREACHABLE, Advice.of("no answer within half of the timeout"));
         }
         if (current.isClosed()) {
             connection = null;

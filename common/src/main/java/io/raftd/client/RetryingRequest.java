@@ -483,7 +483,8 @@ final class RetryingRequest implements RequestDriver {
             result.end(
                     ErrorCode.MISMATCH,
                     Advice.of(
-                            barred.node + " is known only from a node that has moved or is a copy",
+                            barred.node
+                                    + " was reported only by a node that has moved or is a copy",
                             "if you mean that cluster, add -e " + barred.endpoint));
         } else {
             result.end(barred.failure, barred.cause);

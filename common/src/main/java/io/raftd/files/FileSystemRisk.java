@@ -68,9 +68,8 @@ public final class FileSystemRisk {
             case "overlay", "aufs", "fuse.fuse-overlayfs" ->
                 new Traits("it is deleted with its container", !type.startsWith("fuse"));
             case "nfs", "nfs4", "cifs", "smb3", "smbfs" ->
-                new Traits("its fsyncs and its lock depend on a server", false);
-            case "virtiofs", "9p" ->
-                new Traits("its fsyncs and its lock depend on the host", false);
+                new Traits("fsync and file locking depend on a remote server", false);
+            case "virtiofs", "9p" -> new Traits("fsync and file locking depend on the host", false);
             case "btrfs", "zfs", "bcachefs", "ceph" -> new Traits(null, false);
             default -> new Traits(null, !type.startsWith("fuse"));
         };

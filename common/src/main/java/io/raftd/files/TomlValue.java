@@ -64,7 +64,7 @@ public record TomlValue(
         if (content instanceof String text && !text.isEmpty()) {
             return text;
         }
-        throw invalid("must be a string that is not empty", "write one value in quotes");
+        throw invalid("must be a non-empty string", "write one value in quotes");
     }
 
     public boolean flag() {
@@ -79,7 +79,7 @@ public record TomlValue(
         if (content instanceof Long count && count >= 1) {
             return count;
         }
-        throw invalid("must be an integer from 1", "write only digits, without quotes");
+        throw invalid("must be a positive integer", "write only digits, without quotes");
     }
 
     /** Returns the items of an array or of a comma-separated string. */

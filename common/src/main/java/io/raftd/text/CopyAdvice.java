@@ -16,7 +16,7 @@ public final class CopyAdvice {
                         Step.run(
                                 List.of("snapshot", "restore", "copy.snap", "--data-dir", "NEW"),
                                 List.of("--id", id, "--listen", "HOST:PORT")),
-                        Step.of("to move " + id + " instead, stop both, and go on with the one that"
+                        Step.of("to move " + id + " instead, stop both, and keep the one that"
                                         + " has the newer writes:")
                                 .command("log", "show", "--data-dir", "DIR")));
     }

@@ -163,6 +163,6 @@ public final class Job {
                 .withNext(
                         interrupted
                                 ? GeneralSteps.RUN_AGAIN
-                                : Step.of("remove the cause, and " + GeneralSteps.RUN_AGAIN));
+                                : Step.of("fix the cause, and " + GeneralSteps.RUN_AGAIN));
     }
 }

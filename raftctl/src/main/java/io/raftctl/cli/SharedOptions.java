@@ -90,6 +90,8 @@ public final class SharedOptions {
 
     /** Overrides the check of passwords, and no other. */
     public static Flag insecure(Syntax syntax) {
-        return syntax.flag("--insecure", "copy keys that need a login to where they need none");
+        return syntax.flag(
+                "--insecure",
+                "allow copying password-protected keys to a cluster without authentication");
     }
 }

@@ -37,7 +37,7 @@ public final class TransferWatch {
         /** Returns the transfer of a snapshot to a node. */
         public static Activity of(String node, NodeView.Transfer bytes) {
             return new Activity(
-                    node + " receives a snapshot",
+                    node + " is receiving a snapshot",
                     bytes.doneBytes(),
                     bytes.totalBytes(),
                     bytes.etaMs());

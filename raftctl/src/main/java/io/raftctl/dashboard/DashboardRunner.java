@@ -73,7 +73,7 @@ final class DashboardRunner {
 
         private void checkLeaving() {
             if (polls.isRecorded()) {
-                throw new Failure(ErrorCode.REFUSED, "a recording stays with its cluster")
+                throw new Failure(ErrorCode.REFUSED, "cannot switch clusters while recording")
                         .withNext("start another dashboard with --context");
             }
             if (actions.isChanging()) {

@@ -37,7 +37,7 @@ final class LatestRequest {
         } catch (CodedException e) {
             return failed.apply(Failure.of(e).reason());
         } catch (OutOfMemoryError e) {
-            return failed.apply("raftctl's heap is too small for them");
+            return failed.apply("raftctl's heap is too small for the result");
         }
     }
 

@@ -53,7 +53,7 @@ final class NodeFeed {
     /** Whether a leader serves reads, how fast, and the locks that were read from it. */
     record Service(@Nullable Long readUs, TrialRead read, LockSurvey locks) {
         static final Service UNTRIED = new Service(
-                null, TrialRead.NO_PROBLEM, LockSurvey.failed("the cluster serves no reads"));
+                null, TrialRead.NO_PROBLEM, LockSurvey.failed("the cluster is not serving reads"));
     }
 
     NodeFeed(ClusterProbe probe, Duration timeout) {

@@ -62,7 +62,7 @@ class VerbRun implements Invocation.Listener {
     @Override
     public void starting(boolean changes, boolean needsTerminal) {
         if (needsTerminal) {
-            throw Failure.usage("this command needs the terminal for itself")
+            throw Failure.usage("this command needs exclusive use of the terminal")
                     .withNext("run it outside the dashboard");
         }
     }

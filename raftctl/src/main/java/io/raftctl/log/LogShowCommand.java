@@ -373,11 +373,13 @@ sealed class LogShowCommand extends Verb permits LogTailCommand {
             globals()
                     .warn("Leases have ended up to index " + unknownEndSaid
                             + ", and may have deleted such keys; only the history"
-                            + " of a running cluster tells");
+                            + " of a running cluster can show which");
         }
         if (rows.lacksCaller && !by.get().isEmpty() && !saidThatCallersLack) {
             saidThatCallersLack = true;
-            globals().say("Some entries name no caller, so --by finds them only by their session");
+            globals()
+                    .say("Some entries have no recorded caller, so --by finds them only by"
+                            + " their session");
         }
     }
 

@@ -23,7 +23,7 @@ public final class ChangeOptions {
                 """);
         dryRun = SharedOptions.dryRun(syntax);
         force = syntax.flag("--force", """
-                act even if that loses the quorum, or a new voter weakens it
+                proceed even if the change loses the quorum, or a new voter weakens it
                 """);
     }
 

@@ -124,7 +124,7 @@ public final class ChangeRequester implements Closeable {
                 throw new Failure(
                                 ErrorCode.REFUSED,
                                 "this command uses the certificate of " + member.name()
-                                        + ", which loses its rights in the first steps")
+                                        + ", which is removed before the change is complete")
                         .unchanged()
                         .withNext("run it on another node, or with an admin's certificate");
             }

@@ -41,8 +41,8 @@ final class MemberReplaceCommand extends Verb {
             id of the node that takes its place, or NEW=HOST:PORT
             """).required();
     private final Option<String> addressText = syntax.text("ADDR", """
-            HOST:PORT of the new node; you can omit it if the new node is already a member, waits to
-            join, or has the same id and address as OLD
+            HOST:PORT of the new node; you can omit it if the new node is already a member, is
+            waiting to join, or has the same id and address as OLD
             """);
     private final Value<Duration> stallTimeout = SharedOptions.joinStall(syntax);
     private final ChangeOptions options = new ChangeOptions(syntax);

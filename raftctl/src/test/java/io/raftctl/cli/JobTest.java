@@ -45,7 +45,7 @@ class JobTest {
         assertThat(failAfter(null)).isSameAs(unanswered);
         assertThat(failAfter("stopped after 1").exit()).isEqualTo(11);
         assertThat(failAfter("stopped after 1").text())
-                .contains("stopped after 1", "h:1", "no answer", "remove the cause");
+                .contains("stopped after 1", "h:1", "no answer", "fix the cause");
     }
 
     @Test

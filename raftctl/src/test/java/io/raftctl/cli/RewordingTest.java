@@ -107,6 +107,6 @@ class RewordingTest {
         String out = cluster.cli().run("status").out();
 
         assertThat(out.contains("network is split")).as(out).isEqualTo(split);
-        assertThat(out.contains("end the injected faults")).as(out).isEqualTo(injected);
+        assertThat(out.contains("remove the injected faults")).as(out).isEqualTo(injected);
     }
 }

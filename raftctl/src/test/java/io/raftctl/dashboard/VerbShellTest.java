@@ -152,7 +152,7 @@ class VerbShellTest {
             })
     void refusesCommandsThatNeedTheTerminal(String line) throws InterruptedException {
         open(false);
-        assertThat(run(line)).contains("needs the terminal for itself");
+        assertThat(run(line)).contains("needs exclusive use of the terminal");
     }
 
     @ParameterizedTest

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 final class DocumentedOutput {
     /** Matches progress lines. They are ignored, because they appear only if a command is slow. */
     private static final Pattern PROGRESS =
-            Pattern.compile("^(n\\d is catching up|n\\d (receives|is writing) a snapshot"
+            Pattern.compile("^(n\\d is catching up|n\\d is (receiving|writing) a snapshot"
                     + "|Reading the snapshot|Sending the keys|Deleting keys|put: \\d+/s)");
 
     private static final String PATH = "(?<!\\S)/\\S+";

@@ -115,7 +115,7 @@ class AutopilotIT {
         var doctor = cluster.inside("doctor");
         assertThat(doctor.out())
                 .as(doctor.err())
-                .contains("STORAGE_RECOVERED", "the log stands in");
+                .contains("STORAGE_RECOVERED", "the log replaces it");
     }
 
     @Test
@@ -142,7 +142,7 @@ class AutopilotIT {
             await().atMost(ProcessCluster.BOUND)
                     .until(() -> cluster.get(id)
                             .stderr()
-                            .contains("waits for the cluster to have a leader"));
+                            .contains("is waiting for the cluster to have a leader"));
         }
         Ended doctor = cluster.ctl("doctor");
         assertThat(doctor.out())

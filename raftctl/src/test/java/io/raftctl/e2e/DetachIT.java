@@ -108,7 +108,7 @@ class DetachIT extends ScriptedNode {
         assertThat(launcher.exitValue()).isEqualTo(exit);
         if (signal.equals("KILL")) {
             // Java has closed the node's input, so it starts, and finds that nobody waits.
-            awaitLog("ended before the node was ready");
+            awaitLog("exited before the node was ready");
             awaitNoProcess();
         }
         assertThat(nodes()).isEmpty();

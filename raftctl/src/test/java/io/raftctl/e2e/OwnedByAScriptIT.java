@@ -108,7 +108,7 @@ class OwnedByAScriptIT extends ScriptedNode {
     void restartLeavesTheNodeRunningIfItCannotWriteItsFiles() {
         succeed(start + " --ready-file ready; printf 'two\\nlines\\n' >notes");
         assertFails(restart + " --ready-file absent/ready", 2, "nothing changed");
-        assertFails(restart + " --ready-file notes", 2, "would be lost; nothing changed");
+        assertFails(restart + " --ready-file notes", 2, "would be overwritten; nothing changed");
         succeed(restart + " --ready-file ready && raftd stop --data n1");
         assertThat(answer(start + " --ready-file absent/ready")).isEqualTo("2 false stopped []");
     }

@@ -188,7 +188,7 @@ class PointInTimeIT {
 
         Ended early = cluster.ctl("snapshot", "save", file("early.snap"), "--at", "-1d");
         assertThat(early.exit()).isEqualTo(7);
-        assertThat(early.err()).contains("out of reach", "--before 2");
+        assertThat(early.err()).contains("no longer available", "--before 2");
         assertThat(temp.resolve("early.snap")).doesNotExist();
 
         cluster.get("n2").kill();
@@ -231,7 +231,7 @@ class PointInTimeIT {
                         "Now    6 keys",
                         "After  6 keys",
                         "2 created, 2 replaced, 2 deleted, in one atomic write",
-                        "a live client may own them: 1 key ('app/lock')");
+                        "which a running client may own): 1 key ('app/lock')");
         JsonObject restored = cluster.look(restore);
         assertThat(restored.get("skippedKeys").getAsLong()).isZero();
         assertThat(restored.get("kept").toString()).contains("app/lock").doesNotContain("app/held");

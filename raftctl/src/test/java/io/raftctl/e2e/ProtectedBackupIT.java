@@ -86,8 +86,9 @@ class ProtectedBackupIT {
         run("auth disable --yes" + ROOT);
         for (String restore : List.of(whole, whole + " --prefix pay/")) {
             run("kv del pay/key");
-            assertRefused(restore + " --force", "would be open", "auth enable", "--insecure");
-            assertRefused(restore + " --dry-run", "would be open");
+            assertRefused(
+                    restore + " --force", "would be unprotected", "auth enable", "--insecure");
+            assertRefused(restore + " --dry-run", "would be unprotected");
             assertThat(attempt("kv get pay/key").exit()).isEqualTo(7);
             Cli.Result done = run(restore + " --insecure -o json");
             assertThat(done.json().get("unprotected").getAsBoolean()).isTrue();
@@ -95,10 +96,10 @@ class ProtectedBackupIT {
 
         startOver(() -> {});
         run("kv put alive 1 --ttl 1h");
-        assertRefused(whole, "demand a login", "--force");
+        assertRefused(whole, "require a login", "--force");
         run("kv del alive");
         run("kv put pay/other 1");
-        assertRefused(whole + " --prefix pay/", "another cluster", "would be open");
+        assertRefused(whole + " --prefix pay/", "another cluster", "would be unprotected");
         assertRefused(whole + " --prefix pay/ --insecure", "another cluster", "--force");
         assertRefused(whole, "another cluster", "--force");
         // This is what a restore leaves if it is killed while it copies the users.
@@ -174,7 +175,7 @@ class ProtectedBackupIT {
         run(whole + " --prefix /licence/");
         assertThat(run("kv get /licence/7").out()).isEqualTo("valid\n");
         run("kv put /licence/7 taken --ttl 1h");
-        assertThat(run(whole).err()).contains("Left alone", "'/licence/7'");
+        assertThat(run(whole).err()).contains("Left unchanged", "'/licence/7'");
         assertThat(run("kv get /licence/7").out()).isEqualTo("taken\n");
     }
 }

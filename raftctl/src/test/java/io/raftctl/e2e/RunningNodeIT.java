@@ -66,7 +66,7 @@ class RunningNodeIT extends ScriptedNode {
         succeed(start + " --config a.toml; " + accident);
 
         assertThat(succeed(STATUS).out()).startsWith("n1 at " + address + " runs as process");
-        assertFails(RELOAD, 6, "The node goes on running");
+        assertFails(RELOAD, 6, "The node keeps running");
         assertThat(succeed(STOP).out()).startsWith("stopped process");
 
         assertThat(nodes()).isEmpty();

@@ -258,14 +258,14 @@ class StartStopIT extends ScriptedNode {
     @Test
     void filesWithAnotherUseAreRefused() {
         succeed("mkfifo pipe; printf '#\\n#\\n' >notes");
-        assertFails(start + " --ready-file notes", 2, "would be lost");
+        assertFails(start + " --ready-file notes", 2, "would be overwritten");
         assertFails(
                 start + " --config notes --endpoints-file notes", 2, "also the file of --config");
         assertFails(start + " --ready-file n1/lock", 2, "collide with the node's data");
         assertFails(
                 "echo secret >key; ln -s key link; " + start + " --endpoints-file link",
                 2,
-                "would be lost");
+                "would be overwritten");
         assertFails(start + " --ready-file pipe", 2, "is a named pipe");
         assertFails(start + " --ready-file tmp", 2, "is not a regular file");
         assertThat(dir.resolve("notes")).hasContent("#\n#");

@@ -72,7 +72,7 @@ class StoredSettingsIT extends ScriptedNode {
                 + "; rm -r n1/*");
         succeed("raftctl snapshot restore a.snap --data-dir n1 --id n1 --listen 127.0.0.1:"
                 + FreePorts.one() + " --yes");
-        assertFails(SHORT, 2, "does not say how its node was started");
+        assertFails(SHORT, 2, "has no stored settings");
     }
 
     @Test
@@ -96,7 +96,7 @@ class StoredSettingsIT extends ScriptedNode {
 
     @Test
     void neverCreatesACluster() {
-        assertFails(SHORT, 2, "holds no node's data");
+        assertFails(SHORT, 2, "contains no node data");
         succeed("echo 'bootstrap = [\"n1=" + address + "\"]' >n1.toml");
         succeed(start.replace("--bootstrap n1=" + address, "--config n1.toml"));
         assertThat(succeed("raftd restart --data n1").err()).contains(dir + "/n1.toml");
@@ -115,7 +115,7 @@ class StoredSettingsIT extends ScriptedNode {
         succeed(start.replace(
                 "n1=" + address, "n1=" + address + ",n2=127.0.0.1:" + FreePorts.one()));
         assertThat(succeed(SHORT).out()).contains("already runs");
-        assertFails("raftd restart --data n1", 2, "n1 is in no cluster yet");
+        assertFails("raftd restart --data n1", 2, "n1 is not in a cluster yet");
     }
 
     @Test
@@ -176,14 +176,14 @@ class StoredSettingsIT extends ScriptedNode {
                 start.replace("n1=", "n2=").replace("--id n1", "--id n2") + " --insecure",
                 66,
                 "belongs to");
-        assertThat(succeed(SHORT).err()).contains("2.0.0 has not stored its Java options");
+        assertThat(succeed(SHORT).err()).contains("2.0.0 did not store the node's Java options");
         assertThat(commandLine()).contains("--tls ", "--history 1h");
 
         succeed(STOP + "; echo 'deny = [\"thief\"]' >n1.toml");
         succeed(start + " --tls pki/n1 --config n1.toml && " + STOP + older);
-        assertFails(SHORT, 2, "has not stored the node's deny");
+        assertFails(SHORT, 2, "did not store the node's deny");
 
         // The raftctl of 2.0.0 leaves only its process id.
-        assertFails("echo 1 >n1/.raftd; " + SHORT, 2, "does not say how its node was started");
+        assertFails("echo 1 >n1/.raftd; " + SHORT, 2, "has no stored settings");
     }
 }

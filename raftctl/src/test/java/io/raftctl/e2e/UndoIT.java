@@ -113,7 +113,7 @@ class UndoIT {
             // The second run also deletes a key, if the killed one brought it back too late.
             assertThat(said)
                     .containsPattern("(Brought back|Undid the changes of) [0-9,]+ keys")
-                    .contains("written since, and stay", "already as before");
+                    .contains("changed later, and", "already reverted");
         }
     }
 
@@ -177,7 +177,7 @@ class UndoIT {
                 .isEqualTo(undo.get("index"));
         assertThat(daemons.inside("kv", "get", "d").out()).contains("wrong");
         assertThat(daemons.inside("undo", "--revision", "99").err())
-                .contains("no write made revision 99: the newest is 7");
+                .contains("there is no revision 99: the newest is 7");
         assertThat(daemons.inside("undo", "3", "--revision", "1").err()).contains("only one of");
         assertThat(daemons.inside("undo").err()).contains("--index or --revision is missing");
     }

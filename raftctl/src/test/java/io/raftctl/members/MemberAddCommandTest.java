@@ -203,7 +203,7 @@ class MemberAddCommandTest {
         });
         Result result = add("--stall-timeout", "1s", "--timeout", "20s");
         assertThat(result.exit()).as(result.err()).isZero();
-        assertThat(result.err()).startsWith("n4 receives a snapshot: 512 B of 4 KiB");
+        assertThat(result.err()).startsWith("n4 is receiving a snapshot: 512 B of 4 KiB");
     }
 
     @Test

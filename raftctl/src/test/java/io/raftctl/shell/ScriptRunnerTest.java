@@ -168,7 +168,7 @@ class ScriptRunnerTest {
     @Test
     void verbsInScriptFileShareStdin() throws IOException {
         Result result = file("kv put a -\nkv put b -\nkv get a\n");
-        assertThat(result.err()).isEqualTo("stdin is empty, and so is the value\n");
+        assertThat(result.err()).isEqualTo("stdin is empty, so the value is empty\n");
         assertThat(result.out()).isEqualTo("1\n2\nfrom outside\n");
         assertThat(store.get(ByteString.copyFromUtf8("b"))).isEmpty();
     }

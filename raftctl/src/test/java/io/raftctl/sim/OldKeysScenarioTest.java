@@ -156,7 +156,7 @@ class OldKeysScenarioTest {
         Cli.Result result = other.run("snapshot restore --yes " + save(cluster, "b.snap"));
 
         assertThat(result.exit()).as(result.err()).isZero();
-        assertThat(result.err()).contains("Left alone", "1 key ('alive')");
+        assertThat(result.err()).contains("Left unchanged", "1 key ('alive')");
         assertThat(other.succeed("kv scan --count-only")).isEqualTo("3");
     }
 

@@ -35,7 +35,10 @@ final class MemberLimitsFile {
                 reports.put(UUID.fromString(fields[0]), Long.parseLong(fields[fields.length - 1]));
             }
         } catch (IOException | IllegalArgumentException e) {
-            log.warn("cannot read {}: {}; each member reports again", name, e.getMessage());
+            log.warn(
+                    "cannot read {}: {}; the members will report their limits again",
+                    name,
+                    e.getMessage());
         }
     }
 

@@ -29,7 +29,9 @@ final class RightsRevisionFile {
             return Long.parseLong(Objects.requireNonNullElse(file.read(), "0").strip());
         } catch (IOException | NumberFormatException e) {
             log.warn(
-                    "cannot read {}: {}; passwords wait for a leader", file.name(), e.getMessage());
+                    "cannot read {}: {}; password logins are refused until there is a leader",
+                    file.name(),
+                    e.getMessage());
             return Long.MAX_VALUE;
         }
     }

@@ -195,7 +195,8 @@ public final class ConfigFile {
     private static InvalidInputException unknownKey(String key) {
         if (Flags.DETACH.equals("--" + key)) {
             return new InvalidInputException(
-                    "detach is not a setting of the file", "pass --detach on the command line");
+                    "detach cannot be set in the configuration file",
+                    "pass --detach on the command line");
         }
         Setting similar = Setting.similarTo(key);
         return new InvalidInputException(

@@ -88,7 +88,7 @@ final class FileNames {
         if (!holdsData(data) && holdsData(mistaken)) {
             throw new InvalidInputException(
                     data + " has no data, but " + mistaken
-                            + " has: an older raftd uses that name without a UTF-8 locale",
+                            + " does: older releases used that name if the locale was not UTF-8",
                     "move that directory to " + data + ", or rename it if it is another node's");
         }
         return data;

@@ -72,7 +72,7 @@ public final class Flags {
         START("Start the node in the background, unless it already runs."),
         STOP("Stop the node of a data directory, and wait until it is gone."),
         RESTART("Check the options, stop the node if it runs, and start it with them."),
-        STATUS("Say whether the node of a data directory runs: exit code 0, or 3 if not."),
+        STATUS("Report whether the node of a data directory runs: exit code 0, or 3 if not."),
         RELOAD("Make the node of a data directory reread its configuration and TLS files."),
         CHECK("Check the configuration, directory, port, clock and disk.");
 
@@ -233,14 +233,14 @@ public final class Flags {
             spec.addOption(OptionSpec.builder("-o", OUTPUT)
                     .paramLabel("FORMAT")
                     .type(String.class)
-                    .description("Answer in text or json. Default: text")
+                    .description("The output format: text or json. Default: text")
                     .build());
         }
         if (verb.stops()) {
             spec.addOption(OptionSpec.builder(FORCE)
                     .arity("0")
                     .type(boolean.class)
-                    .description("Stop even a node that has its data only in memory.")
+                    .description("Stop the node even if its data exists only in memory.")
                     .build());
         }
         if (verb == Verb.RELOAD) {

@@ -31,7 +31,8 @@ public enum Setting {
             null,
             "The nodes of a new cluster. Give all of them the same list. The cluster"
                     + " forms once they are all up. You can keep this setting afterwards: if a"
-                    + " listed node is already in a cluster, an empty node waits to join it."),
+                    + " listed node is already in a cluster, an empty node waits to be added to"
+                    + " it."),
     JOIN(
             "HOST:PORT,...",
             null,
@@ -140,7 +141,7 @@ public enum Setting {
     ZONE(
             "NAME",
             null,
-            "The rack, room or data centre with which this node can fail. raftctl then says"
+            "The failure domain of this node, such as its rack or data centre. raftctl then says"
                     + " whether the cluster survives the loss of each zone. The node reloads this"
                     + " setting on SIGHUP."),
     SLOW_WRITE(

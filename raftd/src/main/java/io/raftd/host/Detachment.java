@@ -53,7 +53,7 @@ public final class Detachment {
         } catch (IOException e) {
             throw new ExitException(
                     ExitCode.FAILED,
-                    "the starting command ended before the node was ready: "
+                    "the command that started the node exited before the node was ready: "
                             + FileProblem.reason(e),
                     "run it again");
         }

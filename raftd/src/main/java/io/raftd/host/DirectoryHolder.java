@@ -184,7 +184,7 @@ record DirectoryHolder(
             throw new ExitException(
                     ExitCode.IN_USE,
                     process + " holds " + data + ", but is frozen by a signal",
-                    "to let it go on: kill -CONT " + process.pid(),
+                    "to resume it: kill -CONT " + process.pid(),
                     "to end it: kill -KILL " + process.pid());
         }
     }

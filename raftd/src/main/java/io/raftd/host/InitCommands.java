@@ -182,7 +182,7 @@ public final class InitCommands {
                 if (reload != null && reload.count() > before.count()) {
                     return reload.failed()
                             ? new Outcome(
-                                    NOT_CONFIGURED, reload.text() + "\n  The node goes on running.")
+                                    NOT_CONFIGURED, reload.text() + "\n  The node keeps running.")
                             : new Outcome(0, reload.text() + remark);
                 }
             } while (!process.isGone() && polling.pause());

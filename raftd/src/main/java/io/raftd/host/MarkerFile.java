@@ -121,7 +121,7 @@ public final class MarkerFile {
                 ? Files.readAllLines(path, StandardCharsets.ISO_8859_1)
                 : List.of();
         if (!small || lines.size() > 1) {
-            return "holds something else, which would be lost";
+            return "has other content, which would be overwritten";
         }
         Optional<LocalProcess> owner = FileLocks.owner(path);
         // Where the kernel names no owners, the lock is presumably that of the leaving process.

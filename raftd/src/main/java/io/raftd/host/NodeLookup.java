@@ -96,7 +96,7 @@ public final class NodeLookup {
         if (!candidates.isEmpty()) {
             throw ExitException.usage(
                     Phrases.count(candidates.size(), "node was", "nodes were") + " started with "
-                            + file + ", which no longer says where the data is",
+                            + file + ", which no longer names the data directory",
                     "name the one that you mean: "
                             + Phrases.or(candidates.stream()
                                     .map(node -> "--data " + ShellWord.of(node.data()))

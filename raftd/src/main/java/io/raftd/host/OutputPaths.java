@@ -51,7 +51,7 @@ public final class OutputPaths {
                                 + " descriptors that its arguments name";
                     case ABSENT, REGULAR ->
                         setting != Setting.LOG_FILE && linksToOtherText(path)
-                                ? "links to something else, which would be lost"
+                                ? "is a link to a file whose content would be overwritten"
                                 : collision(
                                         setting,
                                         real(path),

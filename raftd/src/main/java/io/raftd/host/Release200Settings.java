@@ -88,7 +88,7 @@ public final class Release200Settings {
         List<String> lost = noted.beyondFlags();
         if (!lost.isEmpty()) {
             throw ExitException.usage(
-                    "raftd 2.0.0 has not stored the node's " + Phrases.and(lost),
+                    "raftd 2.0.0 did not store the node's " + Phrases.and(lost),
                     "start it once with its --config FILE and its other options");
         }
         LastStart last = LastStart.of(

@@ -65,7 +65,7 @@ public final class ShortStart {
                     + (config == null ? "" : " and " + config)));
             if (!last.variables().containsKey(JavaOptions.VARIABLE)) {
                 System.err.println(
-                        "raftd: warning: 2.0.0 has not stored its Java options or --config");
+                        "raftd: warning: 2.0.0 did not store the node's Java options or --config");
             }
             return script;
         } catch (IOException e) {
@@ -132,7 +132,7 @@ public final class ShortStart {
         }
         if (identity == null) {
             throw ExitException.usage(
-                    data + " holds no node's data",
+                    data + " contains no node data",
                     "to join a cluster: raftd start --data " + ShellWord.of(data)
                             + " --join HOST:PORT");
         }
@@ -140,7 +140,7 @@ public final class ShortStart {
                 invocation.verb() != Flags.Verb.RESTART && DirectoryHolder.of(data) != null;
         if (identity.cluster() == null && !settings.has(Setting.JOIN) && !staysUp) {
             throw ExitException.usage(
-                    id + " is in no cluster yet, and the stored settings never create one",
+                    id + " is not in a cluster yet, and the stored settings never create one",
                     "to create one, repeat its first command with --id and --bootstrap",
                     "to join one, add --join HOST:PORT");
         }
@@ -167,10 +167,10 @@ public final class ShortStart {
 
     static ExitException unknown(Path data) {
         if (Files.exists(data.resolve(Identity.FILE))) {
-            return refusal(data + " does not say how its node was started", data);
+            return refusal(data + " has no stored settings", data);
         }
         return ExitException.usage(
-                "--id is missing, and " + data + " holds no node's data",
+                "--id is missing, and " + data + " contains no node data",
                 "to join a cluster: raftd start --id ID --listen HOST:PORT --data "
                         + ShellWord.of(data) + " --join HOST:PORT",
                 "to create one, pass --bootstrap ID=HOST:PORT,... instead of --join");

@@ -127,7 +127,7 @@ public final class StopCommand {
                 node + " still runs, because its memory may have the last copy of the data: "
                         + loss,
                 "save that copy: " + raftctl + "snapshot save rescue.snap --stale",
-                "for the way out: " + raftctl + "doctor",
+                "to see how to recover: " + raftctl + "doctor",
                 "to stop the node anyway, add --force");
     }
 

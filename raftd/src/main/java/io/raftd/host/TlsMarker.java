@@ -30,7 +30,8 @@ public final class TlsMarker {
                 && Files.exists(config.data().resolve(DirectoryLayout.HAD_TLS))
                 && Files.exists(config.data().resolve(Identity.FILE))) {
             throw ExitException.usage(
-                    config.data() + " has run with TLS, and its keys would be open without it",
+                    config.data()
+                            + " has run with TLS, and its keys would be unprotected without it",
                     "add --tls DIR",
                     "to run without TLS, add --insecure");
         }

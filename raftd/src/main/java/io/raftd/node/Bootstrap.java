@@ -164,7 +164,7 @@ final class Bootstrap {
         String node = self.node();
         hint = Advice.of(
                         m.from().node() + " is in cluster " + cluster
-                                + ", which does not know this data directory",
+                                + ", in which this data directory is not a member",
                         Step.run("member", "add", node, options.address()))
                 .then(Step.note("if " + node + " lost its disk:")
                         .command("member", "replace", node, node, options.address()));
@@ -272,7 +272,8 @@ final class Bootstrap {
                 && areAllMissed(greetAt)) {
             return Advice.of(
                     "the cluster at " + caller
-                            + " has a missing member at each address in --bootstrap",
+                            + " already has members at all --bootstrap addresses, and reports"
+                            + " them missing",
                     "restart these nodes with --join " + caller,
                     "for a new cluster, remove those members there or stop that cluster, and"
                             + " restart these nodes");

@@ -105,7 +105,7 @@ final class FileUpload {
     void take(UploadSnapshot request, MemberState state, long now) {
         Snapshot wanted = request.file();
         if (cluster == null && state != MemberState.WAITING) {
-            String problem = node + " is " + state.word() + ", and takes no file now";
+            String problem = node + " is " + state.word() + ", and cannot accept a file now";
             request.reply().refused(new Refusal(Reason.UNSAFE, problem, Step.run("doctor")));
         } else if (cluster != null && !cluster.equals(request.cluster())) {
             request.reply().refused(FileConfirmations.foreign(request.cluster(), cluster));

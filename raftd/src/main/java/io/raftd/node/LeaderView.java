@@ -69,7 +69,7 @@ record LeaderView(
                     + " to " + has;
         }
         return before.canElect() && !after.canElect()
-                ? " could keep the voters from electing their next leader"
+                ? " could prevent the voters from electing a new leader"
                 : null;
     }
 

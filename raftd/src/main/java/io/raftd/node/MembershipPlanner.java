@@ -167,7 +167,7 @@ final class MembershipPlanner {
         return current.voters().contains(m)
                 ? refused(
                         show(m) + " is a voter already",
-                        Step.note("if it is not to vote:").command("member", "demote", show(m)))
+                        Step.note("to make it a learner:").command("member", "demote", show(m)))
                 : keepLearner(m);
     }
 

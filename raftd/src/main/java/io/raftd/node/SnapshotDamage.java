@@ -75,7 +75,7 @@ final class SnapshotDamage {
         if (damaged != null) {
             hurried = false;
             replacements.made(now);
-            mended(text.isEmpty() ? "" : text + "; it has a new one", now);
+            mended(text.isEmpty() ? "" : text + "; a new snapshot has replaced it", now);
         }
     }
 

@@ -120,7 +120,7 @@ public record AccessPolicy(Map<CertificateRule, AccessRole> roles, List<Certific
             CertificateRule rule, String where, X509Certificate certificate) {
         return Advice.join(
                 describe(rule, where) + " does not match " + Certificates.describe(certificate),
-                "if it should, write \"" + Certificates.shortName(certificate) + "\"");
+                "to match it, write \"" + Certificates.shortName(certificate) + "\"");
     }
 
     private static String describe(CertificateRule rule, String where) {

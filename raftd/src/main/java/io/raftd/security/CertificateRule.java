@@ -131,7 +131,7 @@ public final class CertificateRule {
             return "it names a file";
         }
         if (text.matches("(['\"]).*\\1|\\[.*]")) {
-            return "the quotes or brackets are a part of the name";
+            return "the quotes or brackets are read as part of the name";
         }
         boolean namesCa = !text.isEmpty()
                 && authorities.stream()

@@ -22,7 +22,7 @@ public record Denial(Rejection.Cause cause, String action, Advice message, Advic
     public static final Denial OLD_RIGHTS = new Denial(
             Rejection.Cause.OLD_RIGHTS,
             "",
-            Advice.of("this node has yet to apply the newest users and roles"),
+            Advice.of("this node has not yet applied the latest changes to users and roles"),
             Advice.NONE);
 
     public boolean isFinal() {

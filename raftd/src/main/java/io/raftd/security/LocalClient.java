@@ -59,7 +59,8 @@ public record LocalClient(@Nullable Path directory, boolean savesBackups) {
         if (savesBackups && !readsAll) {
             throw new TlsException(
                     Certificates.describe(client) + " may not read all keys",
-                    "a backup needs the role reader without a prefix, as [roles] can give it");
+                    "a backup needs the role reader without a prefix, which you can assign"
+                            + " under [roles]");
         }
     }
 }

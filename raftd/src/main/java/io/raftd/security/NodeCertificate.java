@@ -140,8 +140,7 @@ public final class NodeCertificate {
             warnings.add("the peers' CA '" + Certificates.name(ca)
                     + "' is issued by the clients' CA, so its certificates can act as clients");
         }
-        warnings.replaceAll(
-                warning -> Advice.join(warning, "use two CAs of which neither issues the other"));
+        warnings.replaceAll(warning -> Advice.join(warning, "use two independent CAs"));
         return warnings;
     }
 

@@ -134,7 +134,8 @@ public final class NodeTls {
         Admitted facts = admitted.get(channel);
         if (own.separatesCas() && (facts == null || !facts.presented.asPeer)) {
             throw new TlsException(
-                    Certificates.describe(presented) + " was presented as a client's, but "
+                    Certificates.describe(presented) + " was presented as a client certificate,"
+                            + " but "
                             + self.node() + " has other CAs for its peers",
                     "upgrade " + id + ", and give it --peer-cacert, --peer-cert and --peer-key");
         }

@@ -160,7 +160,7 @@ public final class Permissions {
                     Rejection.Cause.UNSPECIFIED,
                     Actions.of(request),
                     Advice.of(
-                            describe(caller) + " has no right to these keys",
+                            describe(caller) + " has no permission for these keys",
                             Step.of("see its roles:").command("user", "get", rights.user())),
                     Advice.of(OUTSIDE_ROLES));
         }

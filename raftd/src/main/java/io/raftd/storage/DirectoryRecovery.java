@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Cleans up a {@link DataDirectory} after a crash, and fails if its data is damaged. */
 final class DirectoryRecovery {
-    static final String NO_CLUSTER = "names no cluster, although a snapshot exists";
+    static final String NO_CLUSTER = "has no cluster id, although a snapshot exists";
 
     private final FailStopFiles disk;
     private final IdentityFile identity;
@@ -145,10 +145,10 @@ final class DirectoryRecovery {
                                     LogReplacement.REBUILD_IF_GROWN,
                                     Step.of("or restore the newest copy of the log")
                                             .otherwise(),
-                                    Step.note(
-                                            "only if it has no more voters, and to accept the loss,"
-                                                    + " delete the file " + CommitHint.FILE
-                                                    + " and start the node again"))),
+                                    Step.note("only if the cluster has no other voters and you"
+                                            + " accept the loss,"
+                                            + " delete the file " + CommitHint.FILE
+                                            + " and start the node again"))),
                     null);
         }
         identity.change(disk, Identity::withoutLog);
@@ -191,7 +191,7 @@ final class DirectoryRecovery {
             throw Defect.damage(
                             Identity.FILE,
                             0,
-                            "names no cluster, although this node has taken part in one")
+                            "has no cluster id, although this node has taken part in one")
                     .failure();
         }
         hint.forget();

@@ -51,10 +51,10 @@ public final class LogReplacement {
         return alone == null
                 ? null
                 : new Advice(
-                        alone.problem() + ", unless the damage hides a change of members",
+                        alone.problem() + ", unless the damage hides a membership change",
                         List.of(
                                 REBUILD_IF_GROWN,
-                                Step.manual(ManualAction.RECOVER, "only if it has no more:")
+                                Step.manual(ManualAction.RECOVER, "only if it has no other voters:")
                                         .command(RECOVER.get(0).arguments())
                                         .otherwise(),
                                 RECOVER.get(1)));

@@ -100,7 +100,7 @@ public final class AddressClaim {
             refusal = Advice.of(
                     self.self().node() + " was restored as a second cluster, but cluster " + cluster
                             + " still has a leader and counts it as a member",
-                    "to rejoin, check that the old cluster serves, stop "
+                    "to rejoin, check that the old cluster works, stop "
                             + self.self().node()
                             + ", and start it on an empty directory with --join "
                             + hello.getAddress(),

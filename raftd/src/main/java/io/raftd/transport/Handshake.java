@@ -116,7 +116,8 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     protected void channelRead0(ChannelHandlerContext ctx, Frame frame) throws IOException {
         Credentials sender = requireNonNull(caller, "a frame arrived before authentication");
         if (loggingIn) {
-            throw new FrameException(ErrorCode.INVALID, "a frame came before the login was done");
+            throw new FrameException(
+                    ErrorCode.INVALID, "a frame arrived before the login was complete");
         }
         Hello hello = parse(frame);
         boolean relay = hello.getPurpose() == Hello.Purpose.RELAY;

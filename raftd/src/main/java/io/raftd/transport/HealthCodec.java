@@ -69,7 +69,7 @@ final class HealthCodec {
     /** Passes on the frame's offer, if any. Throws IllegalArgumentException if it is malformed. */
     static PeerHealth decode(Frame frame, Consumer<Offer> offered) {
         if (frame.body().length > MAX_BYTES) {
-            throw new IllegalArgumentException("a report of health has " + frame.body().length
+            throw new IllegalArgumentException("a health report has " + frame.body().length
                     + " bytes; the limit is " + MAX_BYTES);
         }
         try {

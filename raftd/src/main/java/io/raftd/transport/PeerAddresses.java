@@ -76,7 +76,7 @@ final class PeerAddresses {
                     "{}",
                     Advice.of(
                             replica.node() + " advertises " + caller.address
-                                    + ", but the cluster has it at " + configured(replica),
+                                    + ", but the cluster lists it at " + configured(replica),
                             Step.note("if it has moved:")
                                     .command("member", "update", replica.node(), caller.address)));
         }

@@ -97,7 +97,8 @@ final class Relays {
 
         @Override
         public void channelRead(ChannelHandlerContext ctx, Object early) throws FrameException {
-            throw new FrameException(ErrorCode.INVALID, "a frame came before the relay was ready");
+            throw new FrameException(
+                    ErrorCode.INVALID, "a frame arrived before the relay was ready");
         }
 
         private void connect(ChannelHandlerContext ctx, InetSocketAddress address) {

@@ -547,7 +547,7 @@ class MembershipPlannerTest {
         cut.addAll(List.of("n1>n2", "n3>n2", "n4>n2", "n6>n2", "n8>n2"));
         cut.addAll(List.of("n4>n5", "n8>n5", "n3>n7", "n8>n7"));
         cut.addAll(List.of("n3>n6", "n4>n6", "n3>n8", "n4>n8"));
-        unsafe(new Promote(name("n8")), "could keep the voters from electing their next leader");
+        unsafe(new Promote(name("n8")), "could prevent the voters from electing a new leader");
     }
 
     @Test

@@ -514,7 +514,8 @@ class SnapshotCoordinatorTest {
         background();
 
         assertThat(snapshots.written).endsWith(newest, newest);
-        assertThat(coordinator.status().damage()).isEqualTo("flipped; it has a new one");
+        assertThat(coordinator.status().damage())
+                .isEqualTo("flipped; a new snapshot has replaced it");
     }
 
     @Test

@@ -309,7 +309,7 @@ class SnapshotInputsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"flipped, 0", "flipped, 1", "cut, 0", "cut, 1", "deleted, 0", "deleted, 1"})
+    @CsvSource({"flipped,0", "flipped,1", "truncated,0", "truncated,1", "deleted,0", "deleted,1"})
     void damagedSnapshotIsSetAsideAndWrittenAgain(String harm, int laterWrites) {
         List<LostFiles> losses = new ArrayList<>();
         node.listen(new LostFiles.Listener() {
@@ -325,7 +325,7 @@ class SnapshotInputsTest {
         bytes[bytes.length / 2] ^= 1;
         switch (harm) {
             case "flipped" -> files.put("snapshots/" + name, bytes);
-            case "cut" -> files.put("snapshots/" + name, Arrays.copyOf(bytes, 100));
+            case "truncated" -> files.put("snapshots/" + name, Arrays.copyOf(bytes, 100));
             default -> files.remove("snapshots/" + name);
         }
         for (int i = 0; i < laterWrites; i++) {
@@ -346,7 +346,7 @@ class SnapshotInputsTest {
         if (harm.equals("flipped") || laterWrites == 0) {
             assertThat(node.status().snapshots().damage())
                     .contains(name)
-                    .endsWith("it has a new one");
+                    .endsWith("a new snapshot has replaced it");
         } else {
             // The check of the files has come before the request.
             assertThat(losses.get(0).text()).contains(name + " was " + harm);

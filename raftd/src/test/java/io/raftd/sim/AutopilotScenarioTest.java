@@ -85,7 +85,7 @@ class AutopilotScenarioTest {
         assertThat(steps).isEmpty();
         assertThat(status(node).alarms().hint())
                 .asString()
-                .contains("its old disk must be silent for 10 s");
+                .contains("its old disk must first be offline for 10 s");
         awaitVoter(node);
         assertThat(members().members()).hasSize(3);
         assertThat(steps).containsExactly("add " + node.id(), "replace " + node.id());

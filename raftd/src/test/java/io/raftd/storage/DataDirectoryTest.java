@@ -99,7 +99,7 @@ class DataDirectoryTest {
         d.storage().persist(write(new HardState(5, N2), entries(GENESIS, 4, 2, 10)));
         d.files.put(Identity.FILE, new Identity("n1", UUID.randomUUID(), null).encode());
 
-        assertThat(refused(d.files)).hasMessageContaining("names no cluster");
+        assertThat(refused(d.files)).hasMessageContaining("has no cluster id");
         assertThat(d.files.image()).containsKey(FIRST);
     }
 

@@ -99,7 +99,7 @@ class LostFilesTest {
         append(1, 20_000);
         shorten(segment, 3);
         append(1, 20_000);
-        assertRepaired(FIRST + " was cut or overwritten", log.size());
+        assertRepaired(FIRST + " was truncated or overwritten", log.size());
     }
 
     @Case("S60")
@@ -109,7 +109,7 @@ class LostFilesTest {
         append(1, 10);
         storage.checkFiles();
         Files.write(segment, older);
-        assertRepaired(FIRST + " was cut or overwritten", log.size());
+        assertRepaired(FIRST + " was truncated or overwritten", log.size());
     }
 
     @Case("S60")
@@ -159,7 +159,7 @@ class LostFilesTest {
         HardState later = new HardState(2, TestRecords.N2);
         storage.persist(TestRecords.write(later, List.of()));
         Files.write(file, older);
-        assertRepaired("hardstate was cut or overwritten", 0);
+        assertRepaired("hardstate was truncated or overwritten", 0);
         storage.close();
         Opened again = open();
         storage = again.storage();
@@ -213,7 +213,7 @@ class LostFilesTest {
                     shorten(file, 1);
                     out.write(1);
                 }))
-                .withMessageContaining("was cut");
+                .withMessageContaining("was truncated");
     }
 
     @Case("S60/directory")

@@ -279,7 +279,7 @@ class SnapshotDirectoryTest extends SnapshotFixture {
                     image.put(taken(9).file(), taken(9).bytes());
                 }))
                 .hasMessageStartingWith(
-                        "identity: offset 0: names no cluster, although a snapshot exists");
+                        "identity: offset 0: has no cluster id, although a snapshot exists");
         assertThat(refusedWith(image -> {
                     image.remove(Identity.FILE);
                     image.remove(HardStateFile.NAME);

@@ -13,7 +13,7 @@ final class RoleDeleteCommand extends ChangeVerb {
 
     RoleDeleteCommand() {
         super(Effect.CHANGES_CLUSTER, """
-                Delete a role, and take it from its users
+                Delete a role, and revoke it from its users
                 $ raftctl role delete app
                 """);
     }

@@ -28,7 +28,7 @@ final class RoleGrantPermissionCommand extends ChangeVerb {
     RoleGrantPermissionCommand() {
         super(Effect.CHANGES_CLUSTER, """
                 Let a role read or write keys
-                This replaces the role's permission for just the same keys. Locks are keys below
+                This replaces the role's permission for exactly the same keys. Locks are keys below
                 /raftctl/locks/, and the jobs of 'raftctl once' below /raftctl/once/.
                 $ raftctl role grant-permission app readwrite app/ --prefix
                 $ raftctl role grant-permission app read a n

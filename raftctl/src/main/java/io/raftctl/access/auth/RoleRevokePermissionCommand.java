@@ -21,7 +21,7 @@ final class RoleRevokePermissionCommand extends ChangeVerb {
 
     RoleRevokePermissionCommand() {
         super(Effect.CHANGES_CLUSTER, """
-                Take a permission from a role
+                Revoke a permission from a role
                 Name the keys just as they were granted.
                 $ raftctl role revoke-permission app app/ --prefix
                 """);
@@ -51,7 +51,7 @@ final class RoleRevokePermissionCommand extends ChangeVerb {
                 throw new Failure(
                                 ErrorCode.NOT_FOUND,
                                 "the role '" + role.get() + "' has a permission for "
-                                        + KeyArguments.text(other) + ", not for just "
+                                        + KeyArguments.text(other) + ", but not for exactly "
                                         + KeyArguments.text(range))
                         .unchanged()
                         .withNext(Step.run("role", "get", role.get()));

@@ -21,7 +21,7 @@ final class UserGetCommand extends Verb {
     UserGetCommand() {
         super(Effect.READS_CLUSTER, """
                 Show a user and its rights
-                Every user may look at itself.
+                Every user may view their own account.
                 $ raftctl user get app
                 """);
     }

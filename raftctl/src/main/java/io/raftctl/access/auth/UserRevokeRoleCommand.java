@@ -15,7 +15,7 @@ final class UserRevokeRoleCommand extends ChangeVerb {
 
     UserRevokeRoleCommand() {
         super(Effect.CHANGES_CLUSTER, """
-                Take a role from a user
+                Revoke a role from a user
                 $ raftctl user revoke-role app writer
                 """);
     }

@@ -59,7 +59,8 @@ final class ContextAddCommand extends Verb {
         if (old != null && old.production() && !production.isSet()) {
             globals()
                     .warn("warning: " + name.get()
-                            + " is no longer marked as production; --production keeps that");
+                            + " is no longer marked as production; --production keeps"
+                            + " the mark");
         }
         if (!file.current().equals(name.get())) {
             globals().say("  next: raftctl context use " + ShellWord.of(name.get()));

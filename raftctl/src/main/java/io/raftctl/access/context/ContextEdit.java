@@ -25,7 +25,7 @@ interface ContextEdit {
     /** Returns the file for a verb that adds or removes a context. */
     static ContextFile open(Globals globals) {
         if (globals.invocation().isNested()) {
-            throw Failure.usage("a shell keeps the contexts that it started with")
+            throw Failure.usage("contexts cannot be changed inside raftctl shell")
                     .withNext("run this command outside the shell");
         }
         return globals.connection().contexts().file();

@@ -46,7 +46,7 @@ final class ContextRemoveCommand extends Verb {
                     .hint(Step.note("There is no context '" + name.get() + "'. To see the names:")
                             .command("context", "list"));
         } else if (file.current().equals(name.get())) {
-            globals().say("No context is current now");
+            globals().say("No context is selected now");
         }
     }
 }

@@ -31,7 +31,7 @@ final class ContextUseCommand extends Verb {
     @Override
     protected void run() {
         if (globals().invocation().isNested()) {
-            throw Failure.usage("a shell keeps the context that it started with")
+            throw Failure.usage("cannot switch contexts inside raftctl shell")
                     .withNext("add --context " + ShellWord.of(name.get())
                             + " to a command, or to raftctl shell");
         }
@@ -43,7 +43,7 @@ final class ContextUseCommand extends Verb {
             globals().invocation().changed();
         }
         String result = context == null
-                ? "No context is current now"
+                ? "No context is selected now"
                 : "The current context is " + name.get()
                         + (context.production() ? " (production)" : "");
         print(

@@ -528,7 +528,7 @@ public record CaDirectory(Path path, int days) {
     int nextRotationStep() throws IOException {
         if (!hasOurCa()) {
             throw notOurs(path.resolve(TlsFiles.CA))
-                    .withNext("replace your own CA with your own tools");
+                    .withNext("rotate an external CA with the tools that created it");
         }
         checkOurs(holders());
         return trusted().size() == 1 ? 1 : Files.exists(path.resolve(NEXT_KEY)) ? 2 : 3;

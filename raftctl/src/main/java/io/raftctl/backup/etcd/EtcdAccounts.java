@@ -71,7 +71,8 @@ final class EtcdAccounts {
             throw new Failure(
                             ErrorCode.INVALID,
                             "etcd's " + kind + " " + quote(name) + ": " + e.getMessage())
-                    .withNext("replace that " + kind + " in etcd, or leave all out with --merge");
+                    .withNext("replace that " + kind
+                            + " in etcd, or skip all users and roles with --merge");
         }
     }
 

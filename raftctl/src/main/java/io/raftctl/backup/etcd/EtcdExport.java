@@ -44,7 +44,7 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
             if (unprotected && !insecure && !comparison.isComplete()) {
                 throw new Failure(
                                 ErrorCode.REFUSED,
-                                "raftd's keys are behind passwords, but etcd has none")
+                                "raftd requires passwords, but etcd has authentication off")
                         .unchanged()
                         .withNext(
                                 Step.of("add the users to etcd, and then: etcdctl auth enable"),

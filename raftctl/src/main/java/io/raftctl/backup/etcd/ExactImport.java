@@ -57,8 +57,8 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
         if (!dryRun && replaced > 0) {
             notes.add(
                     0,
-                    "Of the last import, overwrote " + comparison.different + " and deleted "
-                            + comparison.onlyInTarget);
+                    "Replaced the previous import: overwrote " + comparison.different
+                            + " and deleted " + comparison.onlyInTarget);
         }
         return new ImportReport(
                 dryRun,
@@ -143,7 +143,8 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
         return accounts != null && accounts.getEnabled()
                 ? failure.withNext(
                         again,
-                        Step.note("if it happened, raftd now needs the login of etcd's user root:"
+                        Step.note("if the import took effect, raftd now needs the login of etcd's"
+                                + " user root:"
                                 + " set RAFTCTL_USER and RAFTCTL_PASSWORD"))
                 : failure.withNext(again);
     }
@@ -151,7 +152,7 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
     private List<String> notes(long revision, AccountList present, @Nullable AccountList accounts) {
         List<String> notes = new ArrayList<>();
         if (revision > source.revision()) {
-            notes.add("raftd is at revision " + revision + ", because it never goes back;"
+            notes.add("raftd is at revision " + revision + ", because revisions never decrease;"
                     + " watchers have to read their keys again");
         }
         if (accounts == null && !EtcdAccounts.isEmpty(source.accounts())) {

@@ -29,7 +29,7 @@ final class ExportEtcdCommand extends Verb {
 
     ExportEtcdCommand() {
         super(Effect.CHANGES_KEYS, """
-                Give a running etcd the keys and leases of raftd
+                Copy raftd's keys and leases to a running etcd
                 Writes the keys that differ, deletes those that only etcd has, and asks for
                 confirmation before it overwrites or deletes. Refuses an etcd whose revision is
                 lower than raftd's, and says how to raise it. Stop the writes to raftd

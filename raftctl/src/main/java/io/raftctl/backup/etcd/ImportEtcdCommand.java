@@ -40,7 +40,7 @@ final class ImportEtcdCommand extends Verb {
             .narrowing()
             .orElse("");
     private final Flag merge =
-            syntax.flag("--merge", "always merge, and keep all that only raftd has");
+            syntax.flag("--merge", "always merge, and keep everything that exists only in raftd");
     private final Flag insecure = SharedOptions.insecure(syntax);
     private final Flag force = syntax.flag("--force", """
             in a merge, also overwrite keys that are on another lease
@@ -162,8 +162,8 @@ final class ImportEtcdCommand extends Verb {
             return merge(origin, target, raftd.obstacle());
         }
         if (earlier.isFromAnotherEtcd()) {
-            earlier.checkMerge("it may be of another etcd", START_AGAIN);
-            return merge(origin, target, "raftd has the import of another etcd");
+            earlier.checkMerge("it may come from a different etcd cluster", START_AGAIN);
+            return merge(origin, target, "raftd holds an import from a different etcd cluster");
         }
         RestoreSteps steps =
                 RestoreSteps.ofImport(globals(), client, globals().timeout(EtcdOptions.TIMEOUT));

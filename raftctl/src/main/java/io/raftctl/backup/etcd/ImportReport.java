@@ -97,7 +97,7 @@ record ImportReport(
             throw new Failure(
                             ErrorCode.PARTLY_DONE,
                             "the copy was made, but lacks etcd's " + comparison.leftAlone)
-                    .withNext("if raftd only has these from an earlier merge, add --force");
+                    .withNext("if raftd's copies come from an earlier merge, add --force");
         }
     }
 

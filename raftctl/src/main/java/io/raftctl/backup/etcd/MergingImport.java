@@ -116,7 +116,7 @@ record MergingImport(
         if (!insecure && source.isProtected() && !target.isProtected()) {
             throw new Failure(
                             ErrorCode.REFUSED,
-                            "etcd's keys are behind passwords, but raftd has authentication off")
+                            "etcd requires passwords, but raftd has authentication off")
                     .unchanged()
                     .withDetails(List.of("the import must merge, because " + reason
                             + ", and a merge leaves out the users"))

@@ -33,7 +33,7 @@ record SnapshotDownload(Globals globals, Path scratch, FileChannel file) {
             return etcd.attempt(this::fetch) ? null : NOT_ETCD;
         } catch (GrpcException e) {
             return switch (e.status().code()) {
-                case PERMISSION_DENIED -> "etcd gives its snapshot only to the role root";
+                case PERMISSION_DENIED -> "etcd requires the role root to download a snapshot";
                 case UNIMPLEMENTED -> NOT_ETCD;
                 default -> throw EtcdSource.refused(e);
             };

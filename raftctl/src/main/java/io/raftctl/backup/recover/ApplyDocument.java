@@ -76,7 +76,7 @@ record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) imple
         }
         List<String> steps = commands(others.subList(0, 1));
         List<String> rest = others.stream().skip(1).map(MemberInfo::id).toList();
-        steps.add((rest.isEmpty() ? "" : "the same for " + Phrases.and(rest) + "; each ")
+        steps.add((rest.isEmpty() ? "" : "do the same for " + Phrases.and(rest) + "; each ")
                 + "DIR is a new, empty directory");
         return steps;
     }

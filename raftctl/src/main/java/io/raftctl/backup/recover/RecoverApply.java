@@ -272,7 +272,7 @@ final class RecoverApply implements AutoCloseable {
                 ErrorCode.FAILED,
                 "the recovery of " + dataDir + " stopped; no old data is lost",
                 List.of(cause),
-                "remove the cause, and run this command again");
+                "fix the cause, and run this command again");
     }
 
     private StateMachine replayMoved() throws IOException {

@@ -155,7 +155,7 @@ record RecoveryPlan(
             throw new Failure(
                             ErrorCode.REFUSED,
                             halves.getFirst().share("voter") + "intact, which is a quorum")
-                    .withNext("start " + Phrases.and(intact) + ", do not recover");
+                    .withNext("start " + Phrases.and(intact) + " instead of recovering");
         }
     }
 

@@ -80,7 +80,7 @@ final class CarriedSnapshot {
         position += skipped;
         byte[] bytes = new byte[position < offset ? 0 : (int) Math.min(left, maxBytes)];
         if (in.readNBytes(bytes, 0, bytes.length) < bytes.length) {
-            throw new IOException("it has become shorter");
+            throw new IOException("it was truncated");
         }
         position += bytes.length;
         return UnsafeByteOperations.unsafeWrap(bytes);

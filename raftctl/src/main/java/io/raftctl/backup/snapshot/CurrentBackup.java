@@ -160,7 +160,9 @@ final class CurrentBackup {
         } catch (DamageException e) {
             throw new NodeAttempts.FinalException(new Failure(
                             ErrorCode.CORRUPT,
-                            target + " was damaged on its way to the disk; nothing was saved")
+                            target
+                                    + " was corrupted while being written to disk; nothing was"
+                                    + " saved")
                     .withDetails(e.details())
                     .withNext("check that disk, and save to another one"));
         } catch (IOException e) {

@@ -60,9 +60,9 @@ final class FileConfirmation {
         if (file.whyUnfit() != null) {
             throw new Failure(
                             ErrorCode.REFUSED,
-                            "no node can continue from " + file.name() + ": " + file.whyUnfit())
+                            "cannot install " + file.name() + ": " + file.whyUnfit())
                     .withNext(
-                            Step.note("for a new file, after any write:")
+                            Step.note("to get a usable file, write any key and then run:")
                                     .command("snapshot", "save", "FILE"),
                             SnapshotInstallCommand.restore(file.argument()));
         }

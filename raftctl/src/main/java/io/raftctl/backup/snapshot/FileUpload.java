@@ -133,7 +133,7 @@ final class FileUpload {
             job.advanced();
         }
         String lack = status.getBytes() < size
-                ? " takes no more of the file"
+                ? " has stopped accepting the upload"
                 : " has the file, but no leader has confirmed it to that node";
         job.check(new Failure(ErrorCode.WAIT_TIMED_OUT, target.name + lack));
     }
@@ -160,7 +160,7 @@ final class FileUpload {
         if (answer.code() == ErrorCode.FAILED) {
             Failure failure = Failure.of(answer);
             throw answer.advice().steps().isEmpty()
-                    ? failure.withNext("remove the cause, and " + GeneralSteps.RUN_AGAIN)
+                    ? failure.withNext("fix the cause, and " + GeneralSteps.RUN_AGAIN)
                     : failure.then(GeneralSteps.RUN_AGAIN);
         }
         if (answer.code() == ErrorCode.BUSY) {

@@ -39,11 +39,10 @@ final class Moment {
     /** Checks the options. Call this before any other method. */
     void check() {
         if (before.get() != null && atText.get() != null) {
-            throw Failure.usage("--before and --at both name a moment")
-                    .withNext("omit one of them");
+            throw Failure.usage("--before cannot be used with --at").withNext("omit one of them");
         }
         if (before.get() != null && before.get() < 2) {
-            throw Failure.usage("no state comes before entry " + before.get())
+            throw Failure.usage("there is no state to save before entry " + before.get())
                     .withNext(Step.of("find the index with:")
                             .command("log", "show", "--since", "15m"));
         }
@@ -110,7 +109,7 @@ final class Moment {
     private Failure ambiguous(SortedSet<Long> places, long lastIndex, LogTimes times) {
         List<String> readings = places.stream()
                 .limit(MAX_READINGS)
-                .map(index -> "it may be --before " + index + ", "
+                .map(index -> "one match is --before " + index + ", "
                         + (index > lastIndex
                                 ? "the end of the log"
                                 : "an entry of " + clock(times.timeMs(index))))
@@ -118,7 +117,7 @@ final class Moment {
         return new Failure(
                         ErrorCode.REFUSED,
                         "the leader's clock was changed, so " + clock(atMs) + " has "
-                                + places.size() + " places in the log")
+                                + places.size() + " matches in the log")
                 .withDetails(readings)
                 .withNext(
                         Step.of("find the mistake with:")

@@ -206,7 +206,8 @@ final class OnlineRestore {
 
     private static Failure unknown(Failure failure, long revision) {
         List<String> details = new ArrayList<>(failure.details());
-        details.add("if it happened, every restored key has a CREATED revision above " + revision);
+        details.add("if the restore took effect, every restored key has a CREATED revision above "
+                + revision);
         return failure.withDetails(details)
                 .withNext(
                         Step.of("check with:").command("kv", "scan", "--limit", "1", "-o", "wide"),

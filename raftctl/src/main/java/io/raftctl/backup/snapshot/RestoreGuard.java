@@ -53,7 +53,7 @@ record RestoreGuard(String file, Contents backup, boolean force, boolean insecur
         if (protects && (lost > 0 || locksOut)) {
             String harm = lost > 0
                     ? "replace " + Phrases.count(lost, "key")
-                    : "demand a login from the clients";
+                    : "require a login from the clients";
             reasons.add(file + " is from another cluster, " + shortId(backup.clusterId())
                     + ", and would " + harm + " of cluster "
                     + shortId(String.valueOf(client.cluster())));
@@ -61,7 +61,8 @@ record RestoreGuard(String file, Contents backup, boolean force, boolean insecur
             next.add(Step.note("to restore anyway, add --force"));
         }
         if (accounts.unprotected() && !insecure) {
-            reasons.add("the keys of " + file + " need a login, but would be open in this cluster");
+            reasons.add("the keys of " + file
+                    + " require a login, but would be unprotected in this cluster");
             next.add(Step.of("turn authentication on first:").command("auth", "enable"));
             next.add(Step.note("to restore them without passwords, add --insecure"));
         }

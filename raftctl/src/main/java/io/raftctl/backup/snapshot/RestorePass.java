@@ -190,10 +190,11 @@ final class RestorePass {
     List<String> leftOut() {
         List<String> lines = new ArrayList<>();
         if (source.skipped().count() > 0) {
-            lines.add("Not restored, because locks or expired: " + source.skipped());
+            lines.add("Not restored (locks or expired keys): " + source.skipped());
         }
         if (leftAlone.count() > 0) {
-            lines.add("Left alone, because expiring, so a live client may own them: " + leftAlone);
+            lines.add(
+                    "Left unchanged (expiring keys, which a running client may own): " + leftAlone);
         }
         return lines;
     }

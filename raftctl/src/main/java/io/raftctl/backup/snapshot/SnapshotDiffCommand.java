@@ -68,7 +68,7 @@ final class SnapshotDiffCommand extends Verb {
                 the same value is unchanged. Expiring keys, such as locks, are compared like all
                 others.
                 With B, the command contacts no node. Without B, it reads the cluster's keys at one
-                revision. That can fail if the node fails or the output stands still for 60 s.
+                revision. That can fail if the node fails or the output is blocked for 60 s.
                 Exit code 0: the list is complete, whether or not keys differ.
                 Exit code 7: a file does not exist.
                 Exit code 9: a file is damaged.
@@ -138,14 +138,14 @@ final class SnapshotDiffCommand extends Verb {
         globals().say("  " + diff.summary());
         if (!before.clusterId.equals(after.clusterId)) {
             globals()
-                    .say("The two are of different clusters: " + before.clusterId.substring(0, 8)
+                    .say("The two are from different clusters: " + before.clusterId.substring(0, 8)
                             + " and " + after.clusterId.substring(0, 8));
         }
         if (diff.isEmpty() && !prefix.get().isEmpty()) {
             globals()
                     .say("Neither has a key with the prefix '" + prefix.get() + "'"
                             + (prefix.get().contains("*")
-                                    ? "; in a prefix, * is no wildcard"
+                                    ? "; in a prefix, * is not a wildcard"
                                     : ""));
         }
     }

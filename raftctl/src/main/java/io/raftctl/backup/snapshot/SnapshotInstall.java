@@ -119,14 +119,14 @@ final class SnapshotInstall {
             sent = send(request());
         }
         ifInterrupted(
-                "the leader goes on sending the snapshot to " + member.name(),
+                "the leader continues to send the snapshot to " + member.name(),
                 Step.run("wait", "caught-up=" + member.name()));
         return sent;
     }
 
     private void takeFirst(Status leader) {
         ifInterrupted(
-                leader.getNode() + " goes on taking its snapshot, but no transfer has begun",
+                leader.getNode() + " is still taking its snapshot, but no transfer has begun",
                 GeneralSteps.RUN_AGAIN);
         if (!globals.format().isJson()) {
 
@@ -146,7 +146,7 @@ final class SnapshotInstall {
         ifInterrupted(
                 "the leader stops the transfer within 10 s, unless " + member.name()
                         + " needs it to catch up",
-                Step.note("to be sure of a new state:")
+                Step.note("to make sure that its state is replaced:")
                         .command("snapshot", "install", member.name(), "--force"));
         SnapshotSent sent = demand(leader, 0);
         globals.invocation().changed();
@@ -201,7 +201,7 @@ final class SnapshotInstall {
         Status status = now == null ? null : now.status();
         if (status != null && !status.getSnapshotObstacle().isEmpty()) {
             throw new Failure(ErrorCode.FAILED, member.name() + " " + status.getSnapshotObstacle())
-                    .withNext("remove that cause, and run this command again");
+                    .withNext("fix the cause, and run this command again");
         }
         if (Math.min(match, index) > reached) {
             reached = Math.min(match, index);
@@ -220,7 +220,7 @@ final class SnapshotInstall {
     /** Waits until the member has loaded the new state, and so serves its clients again. */
     private TransferReport awaitResult() {
         ifInterrupted(
-                "the transfer is over, and " + member.name() + " finishes by itself",
+                "the transfer is complete, and " + member.name() + " will finish loading it",
                 Step.run("status"));
         job.advanced();
         while (true) {

@@ -53,8 +53,8 @@ final class SnapshotInstallCommand extends Verb {
                 Waits until the node has all entries that the snapshot covers. Prints 'unchanged' if
                 it has them already. A leader that has no snapshot takes one first.
                 With --force, the node replaces its state with a new snapshot, whatever its
-                lag. That cures a node whose data differs from the others'. It keeps its log and its
-                vote, but its clients wait until the snapshot has arrived.
+                lag. That repairs a node whose data differs from the others'. It keeps its log and
+                its vote, but its clients wait until the snapshot has arrived.
                 With --from, raftctl uploads a backup of this cluster, and the leader sends only the
                 log after it. The leader must confirm the file first, and must still have that log.
                 The node may be a member that is behind, or a new node, which installs the
@@ -105,7 +105,7 @@ final class SnapshotInstallCommand extends Verb {
                                 + result.snapshot().getIndex()
                                 + (member.equals(view.leaderNode())
                                         ? ""
-                                        : "; --force installs a snapshot all the same"));
+                                        : "; --force installs a snapshot anyway"));
             }
         }
     }
@@ -113,7 +113,7 @@ final class SnapshotInstallCommand extends Verb {
     private void installFile(Path path) {
         if (force.isSet()) {
             throw Failure.usage("--force cannot be used with --from, because a node"
-                            + " never goes back to a file")
+                            + " cannot be rolled back to a file")
                     .withNext("omit one of them");
         }
         try (RewindableFile opened = SnapshotArgument.resolved(globals(), path).open(globals());
@@ -151,7 +151,8 @@ final class SnapshotInstallCommand extends Verb {
                         : List.of(
                                 sends
                                         ? leader.name() + " sends its newest snapshot, because "
-                                                + node + " lacks entries of it."
+                                                + node
+                                                + " lacks some of the entries that it covers."
                                         : "unchanged"));
         if (force.isSet() && doubt != null) {
             lines.add(doubt);
@@ -234,7 +235,8 @@ final class SnapshotInstallCommand extends Verb {
             case KEPT ->
                 node + " keeps the snapshot at index " + snapshot.getIndex() + " (" + size
                         + ") until it is added";
-            case OVERTAKEN -> caughtUp + ", from the log; it has installed no snapshot";
+            case OVERTAKEN ->
+                caughtUp + "; it caught up from the log, without installing a snapshot";
             case CAUGHT_UP -> caughtUp;
         };
         return Document.line(

@@ -44,7 +44,7 @@ final class SnapshotRestoreCommand extends Verb {
     private final Option<Long> bump = syntax.number(
             "--bump-revision N", "skip at least this many revisions after the file's");
     private final Flag force = syntax.flag("--force", """
-            replace keys although the file is from another cluster
+            replace keys even if the file is from another cluster
             """);
     private final Flag insecure = SharedOptions.insecure(syntax);
     private final Flag dryRun = SharedOptions.dryRun(syntax);

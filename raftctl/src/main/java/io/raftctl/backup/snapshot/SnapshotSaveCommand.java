@@ -94,9 +94,9 @@ final class SnapshotSaveCommand extends Verb {
                 With --before or --at, the file has the keys of an earlier moment. raftctl replays
                 the log of a node for this, which needs the role admin and about as much memory as
                 the node. 'raftctl snapshot list' shows how far back the nodes reach.
-                Exit code 6: the replay lacks memory, or a clock was changed and the time has
+                Exit code 6: the replay lacks memory, or a clock was changed and the time matches
                 several places in the log.
-                Exit code 7: that moment is out of reach.
+                Exit code 7: no node's log goes back that far.
                 Exit code 11: the file is saved, but a step has failed. With --stale, that can be
                 the replay of the writes that the node has not applied.
                 $ raftctl snapshot save backup.snap

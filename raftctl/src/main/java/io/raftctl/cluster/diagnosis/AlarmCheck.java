@@ -41,7 +41,7 @@ record AlarmCheck(ClusterView view, Audience audience) {
                 findings.add(lackOfSpace(
                         node.node(),
                         "the heap of " + node.name()
-                                + " has no space for a second copy of the state"));
+                                + " is too small for a second copy of the state"));
             }
         }
         return findings;
@@ -103,7 +103,7 @@ record AlarmCheck(ClusterView view, Audience audience) {
         String id = task.node();
         Step check = Step.manual(
                 ManualAction.MEND_DISK,
-                "check the disk of " + id + ", and that its data directory outlasts a restart",
+                "check the disk of " + id + ", and that its data directory survives a restart",
                 id);
         return Finding.advised(
                         FindingCode.KEEPS_FAILING,

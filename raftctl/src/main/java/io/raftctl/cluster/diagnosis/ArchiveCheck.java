@@ -30,7 +30,8 @@ final class ArchiveCheck implements Rule {
                             Step.run("snapshot", "list"))
                     .first(Step.of("put log, snapshots and archive on one file system,"
                             + " or set --keep-log 0"))
-                    .explained("The files are deleted instead, so the past is soon out of reach."));
+                    .explained("The files are deleted instead, which limits point-in-time"
+                            + " recovery."));
         }
         return findings;
     }
@@ -69,7 +70,7 @@ final class ArchiveCheck implements Rule {
                                 : "raise --keep-log-size of raftd")
                         + ", or lower --keep-log"))
                 .explained(node + " reaches back " + Phrases.duration(best.getReachMs())
-                        + " now, and its archive may have " + Phrases.size(best.getRoomBytes())
+                        + " now, and its archive is limited to " + Phrases.size(best.getRoomBytes())
                         + ".")
                 .with("reachMs", best.getReachMs())
                 .with("wantedMs", best.getWantedMs())

@@ -24,8 +24,9 @@ final class AutopilotCheck implements Rule {
                                                 .describe(
                                                         task.action(), task.node(), task.reason()),
                                 Step.run("status"))
-                        .advising(List.of(Step.note("Remove that cause and it goes on, or stop the "
-                                + task.node() + " at " + task.address() + ".")))
+                        .advising(List.of(
+                                Step.note("Fix the cause so that it can continue, or stop the "
+                                        + task.node() + " at " + task.address() + ".")))
                         .groupedBy(task.action(), task.reason())
                         .with("address", task.address()));
             }
@@ -67,7 +68,7 @@ final class AutopilotCheck implements Rule {
         return Finding.of(
                         FindingCode.AUTOPILOT_BLOCKED,
                         learner,
-                        learner + " waits to become a voter, but " + without
+                        learner + " is waiting to become a voter, but " + without
                                 + " runs without --autopilot",
                         Step.run("member", "promote", learner))
                 .groupedBy(without)

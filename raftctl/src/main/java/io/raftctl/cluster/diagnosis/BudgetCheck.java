@@ -38,8 +38,8 @@ final class BudgetCheck implements Rule {
                                 + (pool.getInBytes() ? " for " : " ") + pool.getName(),
                         Step.run("doctor"))
                 .first(Step.of("look for a client that keeps taking more, or " + more))
-                .explained("The largest part, " + amount(pool, pool.getLargestUsed()) + ", goes to "
-                        + pool.getLargest() + ".")
+                .explained("The largest part, " + amount(pool, pool.getLargestUsed())
+                        + ", is used by " + pool.getLargest() + ".")
                 .groupedBy(
                         pool.getName(),
                         amount(pool, pool.getUsed()),

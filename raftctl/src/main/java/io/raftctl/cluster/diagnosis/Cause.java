@@ -164,7 +164,7 @@ public record Cause(ClusterView view, List<Finding> findings) {
                 .forEach(step -> lines.add(step.toString()));
         outcomes().stream().map(wording).forEach(lines::add);
         if (mayHideAQuorum()) {
-            lines.add("They may be down, or still take writes behind a split of the network.");
+            lines.add("They may be down, or may still accept writes across a network partition.");
         }
         return lines;
     }

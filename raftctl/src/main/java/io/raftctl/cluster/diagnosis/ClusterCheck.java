@@ -125,7 +125,7 @@ record ClusterCheck(ClusterView view, Audience audience) {
         String why = margin.working() < margin.needed()
                 ? margin.working() + " of " + Phrases.count(margin.voters(), "voter")
                         + " can store them, " + margin.needed() + " needed"
-                : "the voters that work cannot elect a leader";
+                : "the working voters cannot elect a leader";
         Step step = audience.inDetail()
                 ? Step.note("The other findings name the causes.")
                 : Step.run("doctor");

@@ -156,8 +156,8 @@ final class LinkFindings {
             steps.add(Step.note("The error is: " + links.getFirst().cause()));
         }
         if (!bridges.isEmpty()) {
-            steps.add(
-                    Step.note(Phrases.and(bridges) + " can reach them all, so this is no split."));
+            steps.add(Step.note(
+                    Phrases.and(bridges) + " can reach them all, so this is not a partition."));
         }
         NodeView target = links.getFirst().to();
         steps.add(Step.manual(

@@ -42,7 +42,7 @@ public record MemberAdvice(ClusterView view) {
      * which resource, such as connections, has run out, and which clients use it.
      */
     public static final Step WHEN_BUSY =
-            Step.of("end the clients that crowd it, or ask again from another host");
+            Step.of("stop the clients that overload it, or try again from another host");
 
     /**
      * The number of working voters that must remain for the removal of a dead voter to be advised.
@@ -348,7 +348,7 @@ public record MemberAdvice(ClusterView view) {
                 start,
                 Step.manual(
                                 ManualAction.START_EMPTY,
-                                "if its disk is lost: start it empty, with --join "
+                                "if its disk is lost: start it on an empty directory with --join "
                                         + Objects.requireNonNull(view.leaderNode())
                                                 .address(),
                                 id)
@@ -429,8 +429,8 @@ public record MemberAdvice(ClusterView view) {
             // This step is deliberately plain text. Step.manual would add an action and a node id
             // for programs that carry out advice. But here the joiner and a working member have the
             // same id, so such a program might wipe the member.
-            return List.of(Step.of("start it empty with its own --id; " + id + " runs at "
-                    + twin.actualAddress()));
+            return List.of(Step.of("start it on an empty directory with its own --id; " + id
+                    + " runs at " + twin.actualAddress()));
         }
         List<Step> wait = byAutopilot(id);
         if (wait != null) {

@@ -59,7 +59,7 @@ public final class NonMemberFindings {
                     ? Step.manual(
                             ManualAction.START_EMPTY,
                             "this is an old disk: mount the current one, or restart " + name
-                                    + " empty",
+                                    + " on an empty directory",
                             name)
                     : Step.manual(
                             ManualAction.STOP,

@@ -154,8 +154,8 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
     List<Step> makeSpace(@Nullable NodeView node) {
         if (node == null && view.members().stream().anyMatch(ProblemAdvice::hasLeakedLeases)) {
             return List.of(
-                    Step.note(
-                            "Leases without keys take much of it. A program may be leaking them."),
+                    Step.note("Leases without keys use much of the space. A program may be"
+                            + " leaking them."),
                     Step.run("leases"),
                     Step.note("if no program needs them:").command("leases", "revoke", "--empty"));
         }

@@ -96,7 +96,7 @@ record RescueAdvice(ClusterView view) {
         if (cure.isPresent()) {
             return List.of(
                     cure.get(),
-                    Step.note("Its files are not lost, and it then goes on by itself."));
+                    Step.note("Its files are not lost, and it will then resume automatically."));
         }
         Status status = node.status();
         if (status != null && status.getRepairNeedsCompaction() && view.leaderNode() != null) {
@@ -107,8 +107,8 @@ record RescueAdvice(ClusterView view) {
         String id = node.name();
         Step resume = Step.note(
                 node.hasLostDirectory()
-                        ? "If its files were only moved out of the directory, put them in again."
-                        : id + " keeps trying, and succeeds once that cause is gone.");
+                        ? "If its files were only moved out of the directory, move them back."
+                        : id + " keeps trying, and will succeed once the cause is fixed.");
         NodeView leader = view.leaderNode();
         if (leader != null && !isQuorumLost() && new MemberAdvice(view).canChange()) {
             NodeView seed = view.usableVoters().stream().findFirst().orElse(leader);
@@ -116,7 +116,8 @@ record RescueAdvice(ClusterView view) {
                     resume,
                     Step.manual(
                             ManualAction.START_EMPTY,
-                            "stop " + id + " and start it empty, with --join " + seed.address(),
+                            "stop " + id + " and start it on an empty directory with --join "
+                                    + seed.address(),
                             id),
                     node.isVoter()
                             ? Step.note("and then:").command("member", "replace", id, id)
@@ -128,7 +129,7 @@ record RescueAdvice(ClusterView view) {
         List<Step> steps = new ArrayList<>(List.of(BACKUP, resume));
         List<String> all = view.members().stream().map(NodeView::name).toList();
         if (view.voters().surplus(voter -> !voter.hasLostDirectory()) >= 0) {
-            steps.add(Step.of("remove that cause on "
+            steps.add(Step.of("fix the cause on "
                             + Phrases.and(MemberLookup.voters(
                                     view,
                                     voter -> voter.isBeyondRepair() && !voter.hasLostDirectory())))

@@ -134,7 +134,8 @@ public final class SettingFindings {
                                 + Phrases.and(senders),
                         SHOW)
                 .advising(List.of(
-                        Step.note("A sound leader then seems dead between two heartbeats."),
+                        Step.note(
+                                "A healthy leader can then appear to be down between heartbeats."),
                         Step.of(cure),
                         SHOW))
                 .groupedBy(timeout, heartbeat, senders, cure)

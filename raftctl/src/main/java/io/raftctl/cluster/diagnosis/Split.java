@@ -33,7 +33,7 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
      * playground. A playground is a local test cluster that raftctl starts.
      */
     public static final Step HEAL =
-            Step.note("a restart ends them, or in a playground:").command("playground", "heal");
+            Step.note("a restart clears them, or in a playground:").command("playground", "heal");
 
     /**
      * Returns the partition that the statuses show. Returns null if all members that answer raftctl
@@ -141,7 +141,7 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
         List<String> all = LinkFindings.names(sides.stream().flatMap(List::stream));
         if (across.stream().anyMatch(link -> link.kind() == LinkFailure.INJECTED)) {
             steps.add(Step.manual(
-                    ManualAction.MEND_LINK, "end the injected faults that divide them", all));
+                    ManualAction.MEND_LINK, "remove the injected faults that cause it", all));
             steps.add(HEAL);
         } else {
             steps.add(Step.manual(

@@ -35,7 +35,7 @@ final class UnappliedCheck implements Rule {
                         node + " needs a restart for " + Phrases.and(settings),
                         Step.run("member", "can-stop", node))
                 .advising(List.of(
-                        Step.note("A reload cannot apply that change of its file."),
+                        Step.note("A reload cannot apply that configuration change."),
                         Step.of("restart " + node + ", or undo the change and reload")))
                 .groupedBy(settings)
                 .with("settings", settings);

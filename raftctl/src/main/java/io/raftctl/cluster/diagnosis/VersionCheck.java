@@ -38,7 +38,8 @@ final class VersionCheck implements Rule {
                         List.of(),
                         "all members support a higher feature level than the cluster uses",
                         Step.run(raise))
-                .advising(List.of(Step.note("when you are sure to stay:").command(raise)))
+                .advising(List.of(Step.note("once you are sure that you will not downgrade:")
+                        .command(raise)))
                 .explained("Until you raise it, you can go back to the older release.");
     }
 }

@@ -60,10 +60,10 @@ final class ZoneCheck implements Rule {
         steps.add(
                 allAnswer
                         ? change(view, zones, crowd)
-                        : Step.note("Which change helps depends on the voters that are down."));
+                        : Step.note("The right change depends on the voters that are down."));
         int left = voters % 2 == 0 ? crowd.size() : crowd.size() - 1;
         if (allAnswer && left > voters / 2) {
-            steps.add(Step.note("One change is not enough, so ask the doctor again afterwards."));
+            steps.add(Step.note("One change is not enough, so run doctor again afterwards."));
         }
         return Finding.of(
                         FindingCode.ZONE_HOLDS_QUORUM,

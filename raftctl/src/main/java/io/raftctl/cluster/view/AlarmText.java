@@ -71,7 +71,7 @@ public record AlarmText(String state, boolean critical, String message, List<Str
     /** Returns what to do about one alarm of the node. */
     public static List<Step> steps(String code, Status node) {
         String id = node.getNode();
-        String noRestart = "do not restart " + id + " before that: it would not start";
+        String noRestart = "do not restart " + id + " until then: it would fail to start";
 
         return switch (AlarmCode.of(code)) {
             case NO_SPACE ->

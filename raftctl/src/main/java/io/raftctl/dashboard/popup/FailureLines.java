@@ -27,7 +27,7 @@ final class FailureLines {
         } else {
             lines.add(
                     isHalfDone(answer)
-                            ? PopupLine.warning("Half done: press " + key + " again to continue")
+                            ? PopupLine.warning("Partly done: press " + key + " again to continue")
                             : new PopupLine(
                                     Glyph.UNKNOWN,
                                     "Unknown: the change may still happen."

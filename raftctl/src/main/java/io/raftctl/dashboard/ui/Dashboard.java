@@ -396,7 +396,7 @@ public final class Dashboard {
     }
 
     void showFork() {
-        showLog(() -> LogPane.fork(shown), "The entries that were read show no fork");
+        showLog(() -> LogPane.fork(shown), "No fork found in the entries read so far");
     }
 
     void showMoment() {
@@ -518,7 +518,7 @@ public final class Dashboard {
     private void askNode(Function<String, Action.Report> report, String title, char key) {
         ViewItem selection = selection();
         if (options.replayed()) {
-            message = "A replay cannot ask a node";
+            message = "A replay cannot query a node";
         } else if (selection instanceof NodeItem item) {
             NodeView node = item.nodeState().view();
             popup = new ReportPopup(

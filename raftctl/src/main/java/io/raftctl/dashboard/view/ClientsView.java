@@ -109,7 +109,7 @@ final class ClientsView implements View<ClientsView.Row> {
         if (!missing.isEmpty()) {
             String who = missing.size() == input.state().nodes().size()
                     ? "No node reports its clients"
-                    : "Without the clients of " + Phrases.and(missing);
+                    : "Not showing the clients of " + Phrases.and(missing);
             remark.wrap(layout.inside(), "", who + ": no answer", CellStyle.FAINT);
         }
         Panel table = Panel.of("Clients", canvas -> {

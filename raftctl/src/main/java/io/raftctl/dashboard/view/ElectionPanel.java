@@ -82,7 +82,7 @@ final class ElectionPanel {
 
     /** Adds the lines for a cluster without a candidate, and returns the conclusion. */
     private String waiting() {
-        lines.add(Spans.of("No node asks for votes yet", CellStyle.STRONG));
+        lines.add(Spans.of("No node is asking for votes yet", CellStyle.STRONG));
         for (NodeItem voter : voters) {
             Status status = voter.nodeState().status();
             if (status == null) {
@@ -105,7 +105,10 @@ final class ElectionPanel {
                         "cannot vote until its log is rebuilt"));
             } else {
                 lines.add(line(
-                        Glyph.UP, CellStyle.GOOD, voter.name(), "waits for its election timeout"));
+                        Glyph.UP,
+                        CellStyle.GOOD,
+                        voter.name(),
+                        "waiting for its election timeout"));
             }
         }
         return "An election needs " + Voters.majority(voters.size()) + " of the "

@@ -124,7 +124,7 @@ final class LocksView implements View<LocksView.Row> {
                     CellStyle.WARNING);
         }
         if (survey.more()) {
-            return block.add(Spans.faint("These are the first; raftctl locks lists all"));
+            return block.add(Spans.faint("There are more; raftctl locks lists them all"));
         }
         return survey.locks().isEmpty()
                 ? block.add(Spans.plain("No lock is held."))

@@ -67,7 +67,7 @@ public final class LogPane extends Pane<LogComparisonRow> {
             }
         }
         throw new InvalidInputException(
-                "The recording lacks that part of the log", "g goes to its first entry");
+                "The recording lacks that part of the log", "press g for its first entry");
     }
 
     /** Returns the first entry at which the logs differ, or null if the polls show none. */

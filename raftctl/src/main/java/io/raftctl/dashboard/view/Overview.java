@@ -122,7 +122,7 @@ final class Overview implements View<NodeItem> {
                 block.wrap(
                         canvas,
                         "",
-                        node.name() + " receives a snapshot"
+                        node.name() + " is receiving a snapshot"
                                 + (hasHistory(node.cluster()) ? " and the history: " : ": ")
                                 + node.transfer() + vote,
                         CellStyle.PLAIN);

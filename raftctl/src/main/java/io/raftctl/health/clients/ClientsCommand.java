@@ -52,8 +52,8 @@ public final class ClientsCommand extends Verb {
 
     public ClientsCommand() {
         super(Effect.READS_CLUSTER, """
-                Show who uses the cluster, the busiest first
-                Measures for a second, at all nodes and over all protocols. A client goes by its
+                Show the cluster's clients, busiest first
+                Measures for a second, at all nodes and over all protocols. A client is named by its
                 user, the name in its certificate, or else its host. Clients are ranked by their
                 bytes in both directions, plus 1 KiB for each request and open connection, and 10
                 KiB for each new connection. This command's own connections count too.
@@ -107,7 +107,7 @@ public final class ClientsCommand extends Verb {
                     .withDetails(reasons)
                     .withNext(Step.run("status"));
         }
-        reasons.forEach(reason -> globals().say("Without the clients of " + reason));
+        reasons.forEach(reason -> globals().say("Not showing the clients of " + reason));
         Listing<ClientRate> listing = globals().output().listing(SHAPE);
         listing.add(ClientRate.of(nodes.values()));
         listing.end(json -> json.strings("missingNodes", missing.keySet()));

@@ -20,7 +20,7 @@ final class ElectionsWatchCommand extends Verb {
     ElectionsWatchCommand() {
         super(Effect.READS_CLUSTER, """
                 Follow elections live
-                Tells each election as it happens, until you press Ctrl-C: who asks for votes, who
+                Reports each election as it happens, until you press Ctrl-C: who asks for votes, who
                 wins and why. If an election fails, it adds each voter's answer and what is
                 missing. -o jsonl prints the events instead.
                 With --since, it first prints the elections since that time.

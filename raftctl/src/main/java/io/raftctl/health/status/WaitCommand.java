@@ -109,7 +109,7 @@ public final class WaitCommand extends Verb {
             return ClusterProbe.noAnswer(view, ErrorCode.WAIT_TIMED_OUT)
                     .withMessage("no node answers" + after)
                     .withDetails(List.of("a starting node answers only when it has loaded its data;"
-                            + " --timeout gives it longer"));
+                            + " use --timeout to wait longer"));
         }
         String message = Phrases.and(missing.stream().map(WaitCondition::unmet).toList()) + after;
         List<String> details = new ArrayList<>();

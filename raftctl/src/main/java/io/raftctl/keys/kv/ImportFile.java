@@ -67,8 +67,7 @@ final class ImportFile implements Closeable {
 
     private static final String FORMAT =
             "write one object on each line: {\"key\":\"port\",\"value\":\"80\"}";
-    private static final String BASE64 =
-            "what the file has in Base64 belongs in keyBase64 or valueBase64";
+    private static final String BASE64 = "put Base64 data in the fields keyBase64 and valueBase64";
 
     private static final int BUFFER_BYTES = 64 << 10;
 
@@ -242,12 +241,13 @@ final class ImportFile implements Closeable {
                 || fields.has(EXPIRING) && !Boolean.FALSE.equals(fields.boolOrNull(EXPIRING))) {
             throw Failure.usage(place + KeyTally.quote(put.key())
                             + " may expire, but the line has no " + EXPIRES_AT)
-                    .withDetails(List.of("kv scan and kv get print no deadline, and a node of 2.0"
-                            + " does not say which keys expire"))
+                    .withDetails(List.of("kv scan and kv get print no deadline, and a 2.0"
+                            + " node does not report which keys expire"))
                     .withNext(
                             Step.of("to keep the deadlines, import the output of")
                                     .command("kv", "export"),
-                            Step.note("to make the key permanent, keep only its key and value"));
+                            Step.note("to make the key permanent, remove all fields except key"
+                                    + " and value"));
         }
         return put;
     }
@@ -268,7 +268,7 @@ final class ImportFile implements Closeable {
                             ErrorCode.FAILED,
                             place + "the export has failed, so nothing is imported")
                     .withDetails(List.of(fields.string(FAILED)))
-                    .withNext("remove the cause, and export again");
+                    .withNext("fix the cause, and export again");
         }
         for (String name : fields.names()) {
             if (IGNORED.contains(name)) {

@@ -68,7 +68,8 @@ public final class KeyValueArguments {
                         .withNext("split the value; by default, nodes accept 1.5 MiB");
             }
             if (bytes.length == 0) {
-                globals.say((source == null ? "stdin" : source) + " is empty, and so is the value");
+                globals.say(
+                        (source == null ? "stdin" : source) + " is empty, so the value is empty");
             }
             return ByteString.copyFrom(bytes);
         } catch (InterruptedIOException e) {

@@ -96,7 +96,7 @@ public final class KvCommand extends VerbGroup {
     static void explainNoMatch(Globals globals, String prefix, List<String> options) {
         int wildcard = prefix.indexOf('*');
         if (wildcard >= 0) {
-            globals.hint(Step.note("In a prefix, * is no wildcard. To list by prefix:")
+            globals.hint(Step.note("In a prefix, * is not a wildcard. To list by prefix:")
                     .command(
                             "kv",
                             "scan",

@@ -35,7 +35,7 @@ final class KvFailures {
         // After Ctrl-C, the message already says that the write may still take effect.
         return Thread.currentThread().isInterrupted()
                 ? advised
-                : advised.withMessage("the write may have happened")
+                : advised.withMessage("the write may have taken effect")
                         .withDetails(List.of(String.valueOf(failure.getMessage())));
     }
 
@@ -55,7 +55,8 @@ final class KvFailures {
         return new Failure(
                         ErrorCode.NOT_FOUND,
                         "revision " + revision
-                                + " is no longer kept; the history begins at revision " + oldest)
+                                + " is no longer retained; the history begins at revision "
+                                + oldest)
                 .withNext("use revision " + oldest + " or later");
     }
 

@@ -54,7 +54,7 @@ final class KvImportCommand extends Verb {
                 confirmation before it replaces a value. It never deletes a key. If a key is
                 repeated, its last line counts.
                 A large file is imported in several writes. If the import stops partway, you can run
-                the command again. The keys wait in TMPDIR (default /tmp).
+                the command again. The keys are buffered in TMPDIR (default /tmp).
                 $ raftctl kv import config.jsonl
                 $ gunzip <keys.jsonl.gz | raftctl kv import - --yes
                 """);
@@ -93,7 +93,8 @@ final class KvImportCommand extends Verb {
                             ? null
                             : "Replace " + Phrases.count(planned.replaced, "value") + "?",
                     Phrases.count(planned.keys, "key") + " in " + input.name()
-                            + ", of which the cluster has " + (planned.keys - planned.created),
+                            + ", of which the cluster already has "
+                            + (planned.keys - planned.created),
                     planned.summary());
             if (planned.created + planned.replaced == 0) {
                 print("unchanged", planned::json);

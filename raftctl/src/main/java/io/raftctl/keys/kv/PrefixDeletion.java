@@ -68,7 +68,7 @@ record PrefixDeletion(
         ChangePlan plan = ChangePlan.of("Delete " + keys + "?", keys, "no key" + scope);
         List<String> lines = new ArrayList<>(plan.lines());
         if (batch != null) {
-            lines.add("Not atomic: clients see the keys go in batches of " + batch);
+            lines.add("Not atomic: clients see the keys disappear in batches of " + batch);
         } else if (count >= MANY_KEYS) {
             lines.add("Other clients' writes will wait until all these keys are deleted");
             lines.add("To avoid that, add --batch " + USUAL_BATCH + ", which is not atomic");

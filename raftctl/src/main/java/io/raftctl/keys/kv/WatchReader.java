@@ -74,7 +74,7 @@ final class WatchReader {
         if (saved.cluster().equals(place.cluster()) && saved.revision() <= place.revision() + 1) {
             place = saved;
         } else {
-            resync("The saved place is from another cluster");
+            resync("The saved position is from another cluster");
         }
     }
 
@@ -95,17 +95,17 @@ final class WatchReader {
             } catch (CompactedException e) {
                 if (!mayResync) {
                     throw KvFailures.compacted(place.revision(), e.oldestRevision())
-                            .withNext("use --initial to start with the present keys, or --from "
+                            .withNext("use --initial to start with the current keys, or --from "
                                     + e.oldestRevision());
                 }
-                resync("Revision " + place.revision() + " is no longer kept");
+                resync("Revision " + place.revision() + " is no longer retained");
             }
         }
     }
 
     private void resync(String reason) {
         if (!globals.format().isJson()) {
-            globals.say(reason + "; starting again with the present keys");
+            globals.say(reason + "; starting again with the current keys");
         }
         place = persistently(this::present);
         handler.accept(ChangeNotice.mark(ChangeNotice.Type.RESYNC, place.revision()), place);
@@ -151,9 +151,9 @@ final class WatchReader {
     private void report(Optional<RaftdException> refusal) {
         if (refusal.isPresent() != refused) {
             refused = refusal.isPresent();
-            globals.say(refusal.map(e ->
-                            "Not watching, and trying again: " + e.outcome().message())
-                    .orElse("Watching again"));
+            globals.say(
+                    refusal.map(e -> "Cannot watch; retrying: " + e.outcome().message())
+                            .orElse("Watching again"));
         }
     }
 

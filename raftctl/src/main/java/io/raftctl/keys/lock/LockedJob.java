@@ -228,7 +228,8 @@ final class LockedJob implements AutoCloseable {
                                     ? List.of(Step.run("locks"))
                                     : List.of(
                                             Step.run("doctor"),
-                                            Step.note("a longer --ttl outlasts a longer outage")))
+                                            Step.note("use a longer --ttl to survive longer"
+                                                    + " outages")))
                     .withExit(CommandExit.LOCK_LOST);
         }
         // Inside "raftctl shell", a signal must end the whole script. So return the signal's exit

@@ -49,7 +49,7 @@ final class LocksBreakCommand extends Verb {
 
     LocksBreakCommand() {
         super(Effect.CHANGES_KEYS, """
-                Take a lock from its holder
+                Take a lock away from its holder
                 The holder stops its command and exits with code 123. The next waiter gets the lock
                 when the holder confirms that its command has stopped, or when the holder's --ttl
                 expires. If that takes longer than --timeout (default 20s), the exit code is 11.
@@ -131,7 +131,7 @@ final class LocksBreakCommand extends Verb {
 
     private void awaitStop(RaftdClient client, LockOwner holder) {
         Deadline deadline = Deadline.after(globals().timeout(TIMEOUT));
-        globals().say("Waiting until the holder has stopped its command, or its ttl has passed");
+        globals().say("Waiting until the holder has stopped its command, or its ttl has expired");
         if (!deadline.await(
                 LockedJob.RETRY_INTERVAL,
                 () -> client.get(LockNames.stoppingKey(name.get())).isEmpty())) {
@@ -140,7 +140,7 @@ final class LocksBreakCommand extends Verb {
                             "lock '" + name.get() + "' is broken, but " + holder.name()
                                     + " may still run")
                     .withDetails(
-                            List.of("the next command starts when that holder's ttl has passed"))
+                            List.of("the next command starts when that holder's ttl has expired"))
                     .withNext(Step.note("if that process is dead:")
                             .command("locks", "break", "--force", name.get()));
         }

@@ -46,8 +46,8 @@ final class TraceShowCommand extends Verb {
                     .ask(leader, TraceCommand.query(index.get() == null ? 0 : index.get()));
             if (outcome.code() == ErrorCode.NOT_FOUND) {
                 throw Failure.of(outcome)
-                        .withDetails(
-                                List.of("a leader keeps them for the latest writes of its term"))
+                        .withDetails(List.of(
+                                "a leader keeps step times only for the latest writes of its term"))
                         .withNext(Step.run("trace", "put", "KEY", "VALUE"));
             }
             print(new TraceDocument(null, Failure.check(outcome).response().getTrace()));

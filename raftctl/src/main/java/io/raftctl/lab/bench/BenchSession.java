@@ -57,7 +57,8 @@ final class BenchSession {
     void run(int keyCount, Runnable benchmark) {
         if (globals.get().invocation().isNested()) {
             globals.get()
-                    .say("The shell lacks Java's optimizing compiler; bench is faster outside it");
+                    .say("raftctl shell runs without Java's optimizing compiler; bench is"
+                            + " faster outside it");
         }
         keys = keyCount;
         cluster = globals.get().connection().cluster();

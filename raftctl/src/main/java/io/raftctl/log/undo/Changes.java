@@ -83,7 +83,7 @@ final class Changes {
             throw new Failure(
                             ErrorCode.NOT_FOUND,
                             "the history has dropped changes that the undo needs")
-                    .withNext("run this command again, which then reads them from the log");
+                    .withNext("run this command again to read them from the log");
         }
     }
 

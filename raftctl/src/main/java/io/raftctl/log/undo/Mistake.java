@@ -67,7 +67,7 @@ final class Mistake {
                             "no entry of " + range + " is by " + Phrases.or(by))
                     .withDetails(List.of(
                             mistake.others.isEmpty()
-                                    ? "they name no caller, because the cluster did not record any"
+                                    ? "the cluster did not record their callers"
                                     : "their callers are "
                                             + Phrases.and(mistake.others.stream()
                                                     .limit(10)
@@ -79,8 +79,8 @@ final class Mistake {
             throw new Failure(
                             ErrorCode.REFUSED,
                             "entry " + mistake.lastUnnamed
-                                    + " names no caller, so --by might miss it")
-                    .withDetails(List.of("an older release has written it"))
+                                    + " has no recorded caller, so --by might miss it")
+                    .withDetails(List.of("it was written by an older release"))
                     .withNext("leave out --by, or begin the range after entry "
                             + mistake.lastUnnamed);
         }
@@ -144,7 +144,7 @@ final class Mistake {
         }
         return hasExpiry
                 ? "let leases expire, which cannot be undone"
-                : "left all keys in question as they were";
+                : "did not change any matching key";
     }
 
     SortedSet<String> callers() {

@@ -32,8 +32,10 @@ final class Reversal {
 
     /** Why a key is left out. */
     enum Obstacle {
-        WRITTEN_SINCE("was written since, and stays", "were written since, and stay"),
-        ALREADY_UNDONE("is already as before", "are already as before"),
+        WRITTEN_SINCE(
+                "was changed later, and is left as it is",
+                "were changed later, and are left as they are"),
+        ALREADY_UNDONE("is already reverted", "are already reverted"),
         LEASE_ENDED(
                 "is left out, because its lease has ended",
                 "are left out, because their leases have ended"),

@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 /** {@code raftctl undo}: reverses what some log entries did to the keys. */
 public final class UndoCommand extends Verb {
     private final Option<String> bare =
-            syntax.text("INDEX", "short for --index; scripts should write the option");
+            syntax.text("INDEX", "short for --index; use --index in scripts");
     private final Option<String> entries =
             syntax.text("--index INDEX", "index of the entry, or FROM..TO for several");
     private final Option<String> revisions = syntax.text("--revision REVISION", """
@@ -64,8 +64,8 @@ public final class UndoCommand extends Verb {
                 Shows what the entries did, asks for confirmation, and writes each key back as it
                 was. This works for puts, deletes, transactions, and the entry that commits a
                 restore. 'raftctl log show' finds the entries.
-                A key that was written since stays, also if that happens during the undo. An
-                expiring key comes back with the time that it has left. A lock never does.
+                A key that was changed later is left as it is, even if that happens during the undo.
+                An expiring key comes back with the time that it has left. Locks are never restored.
                 Up to 128 keys change atomically, but Kubernetes' objects one by one.
                 If the command stops partway, run it again.
                 If the history no longer has the change, or a key's lease has ended, raftctl replays

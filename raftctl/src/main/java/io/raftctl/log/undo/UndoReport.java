@@ -135,7 +135,7 @@ record UndoReport(
                 .withDetails(lines())
                 .withNext(
                         Step.of("to undo those too, check the plan of:").command(words),
-                        Step.note("that range also has all other writes in between"));
+                        Step.note("that range also includes all other writes in between"));
     }
 
     /** Returns the printable ASCII with which two keys both begin. */

@@ -76,7 +76,7 @@ final class LeadershipTransfer {
                 .max(Comparator.comparingInt(LeadershipTransfer::priority))
                 .ifPresent(higher -> globals.say("This will not last: " + target + " has priority "
                         + own + " and will hand over to " + higher.name() + ", which has "
-                        + priority(higher) + "; to keep it, change --leader-priority"));
+                        + priority(higher) + "; to prevent that, change --leader-priority"));
     }
 
     private static int priority(NodeView node) {

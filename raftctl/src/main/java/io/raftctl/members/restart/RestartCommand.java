@@ -58,7 +58,7 @@ public final class RestartCommand extends Verb {
     private final Flag dryRun =
             SharedOptions.dryRun(syntax, "show the order and the commands, and change nothing");
     private final Flag force = syntax.flag("--force", """
-            do without the lock against a second restart, as a full store requires
+            skip the lock that prevents concurrent restarts; needed if the store is full
             """);
 
     public RestartCommand() {
@@ -267,7 +267,7 @@ public final class RestartCommand extends Verb {
 
     /** A single word without {@code --} is more likely a node than a program. */
     private static Failure notForOneNode(String id) {
-        return Failure.usage("restart takes the command that restarts any node, not '" + id + "'")
+        return Failure.usage("restart expects a command that restarts a node, not '" + id + "'")
                 .withNext(
                         Step.note("for one node:").command("member", "can-stop", id),
                         Step.note("then on its host: systemctl restart raftd"),

@@ -17,7 +17,7 @@ public final class MemoryException extends CodedException {
         return new MemoryException(
                 ErrorCode.FAILED,
                 "the keys do not fit in the memory of raftctl",
-                "give it a node's heap, such as RAFTCTL_JAVA_OPTS=-Xmx2g");
+                "give it as much heap as a node, such as RAFTCTL_JAVA_OPTS=-Xmx2g");
     }
 
     static MemoryException noSpace(long neededBytes, MemoryLimits.Limit limit) {

@@ -54,12 +54,12 @@ public final class PastLeases {
         return new Failure(
                         ErrorCode.PARTLY_DONE,
                         "left out " + keys
-                                + " whose time to live only a replay of the log can tell")
+                                + " whose time to live is unknown without a replay of the log")
                 .withDetails(List.of("the replay failed: " + cause.getMessage()))
                 .withNext(
                         cause.code() == ErrorCode.DENIED
                                 ? "run this command again as an admin"
-                                : "remove the cause and run this command again, or restore these"
+                                : "fix the cause and run this command again, or restore these"
                                         + " keys from a backup");
     }
 }

@@ -131,11 +131,11 @@ public final class PastState {
         }
         SnapshotInfo earliest = retained.getBases(0);
         long index = Math.max(1, earliest.getIndex());
-        return new Failure(ErrorCode.NOT_FOUND, moment + " is out of reach")
+        return new Failure(ErrorCode.NOT_FOUND, moment + " is no longer available")
                 .withDetails(List.of(node + " reaches back to index " + index + " ("
                         + Text.clock(earliest.getWallTimeMs(), System.currentTimeMillis()) + ")"))
                 .withNext(
                         "for that earliest moment, use --before " + (index + 1),
-                        "or use an older backup; raftd's --keep-log sets the reach");
+                        "or use an older backup; raftd's --keep-log sets how far back nodes go");
     }
 }

@@ -200,7 +200,7 @@ public final class RestoreSteps {
     private Failure unknown(Failure cause) {
         return new Failure(
                         ErrorCode.UNKNOWN_OUTCOME,
-                        "the " + activity + " may have happened",
+                        "the " + activity + " may have taken effect",
                         cause.endpoints())
                 .withDetails(List.of(String.valueOf(cause.getMessage())));
     }

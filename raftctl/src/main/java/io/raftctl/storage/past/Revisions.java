@@ -46,7 +46,7 @@ public final class Revisions {
         if (state.revision() < revision) {
             throw new Failure(
                             ErrorCode.NOT_FOUND,
-                            "no write made revision " + revision + ": the newest is "
+                            "there is no revision " + revision + ": the newest is "
                                     + state.revision())
                     .withNext(Step.run("log", "show", "--last", "10"));
         }
@@ -71,7 +71,7 @@ public final class Revisions {
                 return state;
             }
         }
-        throw new Failure(ErrorCode.NOT_FOUND, "revision " + revision + " is out of reach")
+        throw new Failure(ErrorCode.NOT_FOUND, "revision " + revision + " is no longer available")
                 .withNext(Step.of("see how far back the nodes reach:").command("snapshot", "list"));
     }
 }

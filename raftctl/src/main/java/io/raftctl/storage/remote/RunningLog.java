@@ -144,7 +144,7 @@ public final class RunningLog implements ArchiveSource {
         } catch (Failure e) {
             throw e.code() == ErrorCode.CORRUPT
                     ? e.withNext(Step.of("keep " + node
-                                    + " running, so that it repairs that from memory:")
+                                    + " running, so that it can repair the damage from memory:")
                             .command("doctor"))
                     : e;
         }

@@ -216,7 +216,7 @@ class ContextCommandTest {
         cli.stdin("leader show\nleader show --context test\nleader show\ncontext use test\n");
         Cli.Result result = run("shell -e " + prod.endpoints());
         assertThat(result.out()).isEqualTo("n1\nn2\nn1\n");
-        assertThat(result.err()).contains("a shell keeps the context");
+        assertThat(result.err()).contains("cannot switch contexts");
     }
 
     @Test
@@ -309,7 +309,7 @@ class ContextCommandTest {
         String other = "# stays\n[contexts.\"a.b\"]\nendpoints = 'b:1'\n";
         Files.writeString(file(), "current = 'a'\n" + lines + other);
         assertThat(run("context remove a").err()).contains("add --yes");
-        assertThat(run("context remove a -y").err()).contains("No context is current");
+        assertThat(run("context remove a -y").err()).contains("No context is selected");
         assertThat(run("context remove a").out()).isEqualTo("unchanged\n");
         assertThat(file()).hasContent("current = \"none\"\n" + other);
     }

@@ -73,7 +73,7 @@ class ExactImportTest {
     void deniedCommitMayHaveTurnedAuthenticationOn() {
         etcd.authentication(true);
         Cli.Result result = run(AccountList.newBuilder(), ErrorCode.DENIED);
-        assertThat(result.err()).contains("the import may have happened", "RAFTCTL_USER");
+        assertThat(result.err()).contains("the import may have taken effect", "RAFTCTL_USER");
         assertThat(result.exit()).isEqualTo(10);
     }
 

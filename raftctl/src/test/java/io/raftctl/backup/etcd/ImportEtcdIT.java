@@ -291,7 +291,8 @@ class ImportEtcdIT {
             assertFailed(importFile(tooLong, "--yes"), 2, "has 4097 bytes");
 
             byte[] other = new SampleDatabase(1).put("a", "1", 0).backup();
-            assertThat(importFile(other, "--dry-run").err()).contains("import of another etcd");
+            assertThat(importFile(other, "--dry-run").err())
+                    .contains("import from a different etcd");
             assertFailed(
                     importFile(
                             new SampleDatabase(5_000_000)
@@ -304,7 +305,7 @@ class ImportEtcdIT {
 
             put(raftd, bytes("mine"), ByteString.EMPTY, 8);
             etcd.bump(100).put("d", "", 0).user("root", "root").authentication(true);
-            assertFailed(importFile(etcd.backup(), ""), 6, "behind passwords", "--insecure");
+            assertFailed(importFile(etcd.backup(), ""), 6, "requires passwords", "--insecure");
             assertThat(importFile(etcd.backup(), "--insecure").err())
                     .contains("clients have written", "the keys are open to every client");
             assertThat(contents(raftd)).hasSize(4);
@@ -459,7 +460,7 @@ class ImportEtcdIT {
         String export = "export etcd --prefix app/ --yes -o json --from %s --endpoints %s"
                 .formatted(daemons.endpoints(), source.endpoints());
         assertThat(Launchers.inside(login, List.of(export.split(" "))).err())
-                .contains("REFUSED", "behind passwords", "--insecure");
+                .contains("REFUSED", "requires passwords", "--insecure");
         assertThat(Launchers.inside(login, List.of((export + " --insecure").split(" ")))
                         .err())
                 .contains("etcd has authentication off", "etcd keeps its history");

@@ -142,7 +142,7 @@ class MergingImportTest {
         assertThat(merge("--dry-run").exit()).isZero();
         Cli.Result result = merge("--force");
         assertThat(result.exit()).isEqualTo(6);
-        assertThat(result.err()).contains("behind passwords", "--insecure");
+        assertThat(result.err()).contains("requires passwords", "--insecure");
         assertThat(storedKeys()).isEmpty();
         assertThat(merge("--insecure").exit()).isZero();
         assertThat(storedKeys()).containsExactly("secret");

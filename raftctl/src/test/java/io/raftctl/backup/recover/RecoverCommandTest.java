@@ -327,7 +327,8 @@ class RecoverCommandTest {
         Result result = run("recover", "plan", survey(n1), survey(n2), "-o", dir.resolve("plan"));
         assertThat(result.exit()).isEqualTo(6);
         assertThat(result.err())
-                .contains("2 of 3 voters are intact", "next: start n1 and n2, do not recover");
+                .contains(
+                        "2 of 3 voters are intact", "next: start n1 and n2 instead of recovering");
     }
 
     @Test

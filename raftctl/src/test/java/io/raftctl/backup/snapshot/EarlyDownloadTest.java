@@ -164,7 +164,7 @@ class EarlyDownloadTest {
             }
             return part(SAMPLE.info(), MIB, SIZE);
         });
-        assertFails("60s", "was damaged on its way to the disk");
+        assertFails("60s", "was corrupted while being written to disk");
     }
 
     @Test

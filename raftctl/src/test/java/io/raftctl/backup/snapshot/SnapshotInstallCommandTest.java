@@ -121,7 +121,7 @@ class SnapshotInstallCommandTest {
 
     @ParameterizedTest
     @CsvSource({
-        "overtaken, 'from the log; it has installed no snapshot'",
+        "overtaken, 'from the log, without installing a snapshot'",
         "installed, has installed the snapshot"
     })
     void saysHowTheMemberCaughtUp(String result, String told) {

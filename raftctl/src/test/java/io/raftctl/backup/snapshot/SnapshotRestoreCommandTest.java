@@ -275,7 +275,8 @@ class SnapshotRestoreCommandTest {
         Result result = restore("--yes", "--stall-timeout", "600ms", "--timeout", "30s");
         assertThat(result.exit()).isEqualTo(10);
         assertThat(result.err())
-                .contains("may have happened", "revision above 41", "raftctl kv scan --limit 1");
+                .contains(
+                        "may have taken effect", "revision above 41", "raftctl kv scan --limit 1");
         assertThat(store.asked).doesNotContain("abort");
     }
 

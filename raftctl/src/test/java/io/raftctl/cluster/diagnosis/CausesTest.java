@@ -170,7 +170,7 @@ class CausesTest {
         assertThat(told(5))
                 .startsWith(
                         "No link works between n1 n2 and n4 n5",
-                        "n3 can reach them all, so this is no split.");
+                        "n3 can reach them all, so this is not a partition.");
     }
 
     @Test
@@ -191,7 +191,8 @@ class CausesTest {
         separate("12", "345");
         assertThat(told(2))
                 .startsWith("n3, n4 and n5 are unreachable: no answer")
-                .endsWith("They may be down, or still take writes behind a split of the network.");
+                .endsWith(
+                        "They may be down, or may still accept writes across a network partition.");
     }
 
     @Test

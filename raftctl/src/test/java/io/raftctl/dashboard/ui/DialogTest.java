@@ -89,7 +89,7 @@ class DialogTest {
                 10,
                 unknown,
                 11,
-                "▲ Half done: press T again to continue",
+                "▲ Partly done: press T again to continue",
                 77,
                 unknown);
         for (int exit : endings.keySet()) {

@@ -211,7 +211,7 @@ class GoldenTest {
                 "locks-60x15",
                 plain(60, 15)
                         .on(polled(locks))
-                        .on(polled(LockSurvey.failed("the cluster serves no reads")))
+                        .on(polled(LockSurvey.failed("the cluster is not serving reads")))
                         .type("7"));
         screens.put("details-lock", plain(80, 24).on(polled(locks)).type("7").press(KeyType.Enter));
     }

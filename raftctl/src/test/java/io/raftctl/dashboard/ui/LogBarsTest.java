@@ -35,7 +35,7 @@ class LogBarsTest {
     void laggingIsNoFork() {
         cluster.outline("n3", 400_000, 1, 2, 400_000, 2);
         assertThat(screen().type("4f").text())
-                .contains("show no fork")
+                .contains("No fork found")
                 .doesNotContain("Logs fork")
                 .containsPattern("n3 +t2▇+ ");
     }

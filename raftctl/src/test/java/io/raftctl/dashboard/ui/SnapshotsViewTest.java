@@ -64,7 +64,7 @@ class SnapshotsViewTest {
     @Test
     void transferHasItsRateAndTheTimeLeft() {
         assertThat(screen.on(poll(transferring())).text())
-                .contains("n3 receives a snapshot: 16 of 64 MiB, about 12 s left at 4 MiB/s");
+                .contains("n3 is receiving a snapshot: 16 of 64 MiB, about 12 s left at 4 MiB/s");
     }
 
     @Test

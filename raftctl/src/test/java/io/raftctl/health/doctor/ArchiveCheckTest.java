@@ -55,7 +55,7 @@ class ArchiveCheckTest {
         assertThat(finding.message())
                 .isEqualTo("no node's archive has the space to reach back 24h");
         assertThat(String.join("\n", Steps.labelled(finding.steps())))
-                .contains("n2 reaches back 5h now", "may have 1 GiB", "free disk space on n2");
+                .contains("n2 reaches back 5h now", "is limited to 1 GiB", "free disk space on n2");
     }
 
     @Test

@@ -38,7 +38,7 @@ class AutopilotCheckTest {
     void namesTheNodeThatKeepsAnAdmittedLearnerFromItsVote() {
         fixture.node("n3", status -> status.setStaging(true).setAutopilot(true));
         assertThat(fixture.finding(FindingCode.AUTOPILOT_BLOCKED).message())
-                .isEqualTo("n3 waits to become a voter, but n1 runs without --autopilot");
+                .isEqualTo("n3 is waiting to become a voter, but n1 runs without --autopilot");
         fixture.node("n1", status -> status.setAutopilot(true));
         assertThat(fixture.codes()).isEmpty();
     }

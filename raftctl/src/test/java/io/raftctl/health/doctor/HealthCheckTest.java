@@ -196,7 +196,7 @@ class HealthCheckTest {
                         .toString())
                 .containsSubsequence(
                         "snapshot save",
-                        "remove that cause",
+                        "fix the cause",
                         "only if you cannot: stop all nodes",
                         "snapshot restore")
                 .doesNotContain("free disk space");

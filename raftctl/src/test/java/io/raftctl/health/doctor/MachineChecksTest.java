@@ -143,7 +143,7 @@ class MachineChecksTest {
                 .finding(FindingCode.POOL_NEARLY_FULL);
         assertThat(finding.message()).isEqualTo("n2 uses 80 of its 96 connections");
         assertThat(Steps.labelled(finding.steps()))
-                .contains("The largest part, 60, goes to certificate 'mon'.");
+                .contains("The largest part, 60, is used by certificate 'mon'.");
     }
 
     @Test

@@ -116,7 +116,7 @@ class HealthCommandTest {
         assertThat(cluster.cli().run("wait", "healthy").exit()).isZero();
         stateOf(50, 49);
         assertThat(cluster.cli().run("health").out())
-                .contains("\nThe heap of n2 has no space for a second copy of the state");
+                .contains("\nThe heap of n2 is too small for a second copy of the state");
     }
 
     @Test

@@ -55,7 +55,7 @@ final class ChangeReader implements ChangeSource {
             throws UnreadableChange {
         int i = Search.first(changes, change -> change.position() >= position);
         if (i == changes.size() || changes.get(i).position() != position) {
-            throw new UnreadableChange(position, "no change starts there");
+            throw new UnreadableChange(position, "no record starts at that offset");
         }
         return changes.get(i);
     }
@@ -78,7 +78,7 @@ final class ChangeReader implements ChangeSource {
             throw UnreadableChange.leftOut(position);
         }
         if (ChangeFormat.length(frame) < 0) {
-            throw new UnreadableChange(position, "no change has a length of " + frame);
+            throw new UnreadableChange(position, "a record has the invalid length " + frame);
         }
         return frame;
     }

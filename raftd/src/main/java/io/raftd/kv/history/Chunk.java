@@ -154,7 +154,8 @@ final class Chunk {
             if (last == null
                     ? next.revision() != firstRevision || next.index() != firstIndex
                     : !last.precedes(next)) {
-                throw new UnreadableChange(next.position(), "the change belongs elsewhere");
+                throw new UnreadableChange(
+                        next.position(), "the record does not match its position");
             }
             read.add(next);
             last = next;

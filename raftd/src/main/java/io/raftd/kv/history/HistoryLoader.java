@@ -251,7 +251,8 @@ public final class HistoryLoader {
             tombstones.forgetThrough(continues ? change.linkedAfter() : 0, 0);
             boolean wanted = change.revision() >= first;
             if (!continues || wanted && change.revision() > tombstones.since() && !link(change)) {
-                throw new UnreadableChange(change.position(), "the change belongs elsewhere");
+                throw new UnreadableChange(
+                        change.position(), "the record does not match its position");
             }
             if (next == null || chunks.getFirst().isFull(space.chunkBytes(), next.index() == 0)) {
                 chunks.addFirst(new Chunk());

@@ -150,7 +150,7 @@ public final class HistorySnapshot implements AutoCloseable {
             for (long position = start; position < end; position = last.end()) {
                 RecordedChange change = reader.at(position);
                 if (found > 0 && !requireNonNull(last).precedes(change)) {
-                    throw new UnreadableChange(position, "the change belongs elsewhere");
+                    throw new UnreadableChange(position, "the record does not match its position");
                 }
                 if (change.revision() >= oldest) {
                     visitor.change(change);

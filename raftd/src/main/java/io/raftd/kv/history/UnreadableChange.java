@@ -32,7 +32,8 @@ final class UnreadableChange extends IOException {
     }
 
     static UnreadableChange leftOut(long position) {
-        UnreadableChange e = new UnreadableChange(position, "a disk had no space for it");
+        UnreadableChange e =
+                new UnreadableChange(position, "it was not stored, because a disk was full");
         e.leftOut = true;
         return e;
     }

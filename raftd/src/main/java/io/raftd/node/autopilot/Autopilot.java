@@ -260,7 +260,8 @@ public final class Autopilot {
                 record(
                         peer,
                         AutopilotAction.FOLLOW,
-                        "it is at " + peer.address() + " now, and no leader can store that");
+                        "it is at " + peer.address()
+                                + " now, but there is no leader to record the new address");
             }
         }
     }

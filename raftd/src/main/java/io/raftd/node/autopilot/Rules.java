@@ -194,7 +194,7 @@ record Rules(
                         || applicant.aloneMs() >= SILENCE_MS
                 ? null
                 : task.waiting(
-                        "no other cluster must claim " + leader.node() + " for "
+                        "checking that no other cluster claims " + leader.node() + " for "
                                 + Phrases.duration(SILENCE_MS),
                         SILENCE_MS - applicant.aloneMs());
     }
@@ -217,7 +217,7 @@ record Rules(
         return applicant.rival() != null || applicant.aloneMs() >= SILENCE_MS
                 ? rival(task, applicant)
                 : task.waiting(
-                        predecessor + " must be silent for " + Phrases.duration(SILENCE_MS),
+                        predecessor + " must first be offline for " + Phrases.duration(SILENCE_MS),
                         SILENCE_MS - applicant.aloneMs());
     }
 

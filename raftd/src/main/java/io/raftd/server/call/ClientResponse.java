@@ -46,7 +46,7 @@ public record ClientResponse(Response.Builder header, ByteString encoded, byte[]
             failed(ErrorCode.BUSY, "the read has waited too long for its turn, or for memory");
 
     public static final ClientResponse BEHIND =
-            failed(ErrorCode.BUSY, "this node has yet to apply its log");
+            failed(ErrorCode.BUSY, "this node has not applied its log yet");
 
     public ClientResponse(Response.Builder header, byte[] body) {
         this(header, ByteString.EMPTY, body);

@@ -154,7 +154,7 @@ public final class ResultEncoder {
                 like(
                         declined,
                         ErrorCode.NOT_FOUND,
-                        "the role has no permission for just that range");
+                        "the role has no permission for exactly that range");
             case NO_ROOT_USER ->
                 like(
                         declined,

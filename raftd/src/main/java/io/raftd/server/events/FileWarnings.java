@@ -46,9 +46,9 @@ public final class FileWarnings implements LostFiles.Listener {
     @Override
     public void setAside(List<String> strays) {
         warn(
-                "another program has left " + strays.getFirst()
+                "another program created " + strays.getFirst()
                         + (strays.size() > 1 ? " and more" : ""),
-                "set aside, because a start would refuse that",
+                "moved aside, because the node would otherwise refuse to start",
                 keepAway);
         recovered();
     }

@@ -124,7 +124,7 @@ public record AccountRequests(StoreCalls calls, Passwords passwords, LocalStore 
     }
 
     private static ClientResponse tooManyPasswords() {
-        return ClientResponse.failed(ErrorCode.BUSY, "too many passwords are waiting");
+        return ClientResponse.failed(ErrorCode.BUSY, "too many password changes are pending");
     }
 
     private void hashAndPropose(Arrival arrival, Request request, AccountChange change) {

@@ -75,7 +75,7 @@ public record MvccRequests(
             reject(
                     arrival,
                     Rejection.Cause.TOO_MANY_OPERATIONS,
-                    "the transaction would visit the keys of the store more than four times over",
+                    "the transaction would scan more than four times as many keys as the store has",
                     "use fewer or narrower ranges, or split the transaction");
         } else {
             byte[] prefix = prefix(arrival, request.getTxn().getPrefix());

@@ -123,7 +123,7 @@ public final class SnapshotFallback {
     public String toString() {
         return defect + "; the log"
                 + (base.index() == 0 ? "" : " and the snapshot at index " + base.index())
-                + " stand" + (base.index() == 0 ? "s" : "") + " in for it";
+                + " replace" + (base.index() == 0 ? "s" : "") + " it";
     }
 
     /**

@@ -110,7 +110,7 @@ public record Defect(
             return Steps.prose("start the node on its own data directory, or on an empty one");
         }
         if (isArchived()) {
-            return Steps.prose("use another node", "this one does not need the file");
+            return Steps.prose("use another node", "this node does not need the file");
         }
         if (isMisnamed()) {
             return Steps.prose(

@@ -32,6 +32,6 @@ public record KnownFile(String name, @Nullable Object id) {
 
     /** Returns the message for a file that no longer has the bytes that the node wrote. */
     public String changed() {
-        return name + " was cut or overwritten";
+        return name + " was truncated or overwritten";
     }
 }

@@ -54,7 +54,7 @@ final class BackgroundParse<T> {
             ByteBuffer next = blocks.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
             if (next == null) {
                 lapsed = true;
-                throw new IOException("no bytes have come for " + PATIENCE_SECONDS + " s");
+                throw new IOException("no data received for " + PATIENCE_SECONDS + " s");
             }
             return next;
         } catch (InterruptedException cancelled) {

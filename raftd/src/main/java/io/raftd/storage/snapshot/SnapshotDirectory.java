@@ -267,7 +267,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         public void write(byte[] b, int offset, int length) throws IOException {
             checkOpen();
             if (files.size(file) < position) {
-                throw new IOException(file + " was cut while it was written");
+                throw new IOException(file + " was truncated while it was being written");
             }
             reservations.append(files, file, position, ByteBuffer.wrap(b, offset, length));
 
