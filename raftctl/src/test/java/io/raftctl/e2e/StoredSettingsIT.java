@@ -134,6 +134,13 @@ class StoredSettingsIT extends ScriptedNode {
     }
 
     @Test
+    void turningOnTlsDropsThePermissionToRunWithoutIt() throws IOException {
+        succeed("raftctl tls init pki n1=" + address + "; " + start + " --insecure");
+        succeed("raftd restart --data n1 --tls pki/n1");
+        assertThat(commandLine()).contains("--tls ").doesNotContain("--insecure");
+    }
+
+    @Test
     void storesNoSecret() throws IOException {
         String secret = "RAFTD_JAVA_OPTS=\"$RAFTD_JAVA_OPTS -Dstore.password=hunter2\" ";
         succeed(secret + start + " && " + STOP);

@@ -106,19 +106,27 @@ public final class ShortStart {
             options.remove(Setting.BOOTSTRAP.flag());
             options.putIfAbsent(Setting.JOIN.flag(), list.replaceAll("[^,]*=", ""));
         }
-        List<String> arguments = new ArrayList<>(invocation.verbWords());
-        arguments.addAll(LastStart.arguments(options));
-
-        Flags.Invocation full = new Flags("").parse(arguments.toArray(String[]::new));
+        Flags.Invocation full = new Flags("").parse(words(options).toArray(String[]::new));
         SettingValues settings = SettingValues.of(full.flags(), Map.of(), full.config());
-        if (last.tls() && !Protection.of(settings).hasTls()) {
+        boolean tls = Protection.of(settings).hasTls();
+        // The stored flag allowed running without TLS. With TLS, it would admit anonymous clients.
+        if (tls && !last.tls() && !invocation.flags().containsKey(Setting.INSECURE)) {
+            options.remove(Setting.INSECURE.flag());
+        }
+        if (last.tls() && !tls) {
             throw ExitException.usage(
                     "the node ran with TLS, but its settings no longer have it",
                     "add --tls DIR",
                     "to run without TLS, pass all of the node's options and --insecure");
         }
         requireCluster(DaemonConfig.id(settings), settings);
-        return arguments;
+        return words(options);
+    }
+
+    private List<String> words(Map<String, String> options) {
+        List<String> words = new ArrayList<>(invocation.verbWords());
+        words.addAll(LastStart.arguments(options));
+        return words;
     }
 
     /** Only a member, or a node that was meant to join, has a use for the stored settings. */

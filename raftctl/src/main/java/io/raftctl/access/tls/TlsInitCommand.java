@@ -75,7 +75,7 @@ final class TlsInitCommand extends IssuingVerb {
         }
         next.add("# If the cluster is already running, restart one node at a time with");
         next.add("# --tls DIR --accept-plain. Once every client has a certificate,");
-        next.add("# restart them again without --accept-plain.");
+        next.add("# restart them again with --accept-plain=false.");
         next.add("# Only if the cluster is new, start its nodes:");
         for (String id : nodes.keySet()) {
             next.add(IssueReport.startCommand(ca.holder(id), id, nodes, seeds));

@@ -95,12 +95,12 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                         Step.note(noRestart));
             case ACCEPTS_PLAIN ->
                 List.of(Step.of("once all nodes and clients use TLS, restart " + id
-                        + " without --accept-plain"));
+                        + " with --accept-plain=false"));
             case ACCEPTS_ANONYMOUS ->
                 List.of(
                         Step.of("add the user root and the others, then:")
                                 .command("auth", "enable"),
-                        Step.note("or restart " + id + " without --client-certs optional"));
+                        Step.note("or restart " + id + " with --client-certs required"));
             case RELOAD_FAILED ->
                 List.of(
                         Step.of("correct the file (raftd check tests it), then send " + id
