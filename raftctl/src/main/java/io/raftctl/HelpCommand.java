@@ -40,7 +40,7 @@ final class HelpCommand extends Verb {
                             Column.of("MEANING", Exit::meaning)),
                     codes.stream().sorted(Comparator.comparingInt(Exit::exit)).toList());
             page.heading("")
-                    .heading("Exit 10 can also mean: the change was made, but printing failed")
+                    .heading("Code 10 can also mean that the change was made, but printing failed")
                     .heading("lock, elect and once exit with the code of their CMD, or 123 to 127");
         }
 

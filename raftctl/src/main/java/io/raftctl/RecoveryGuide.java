@@ -30,7 +30,7 @@ final class RecoveryGuide implements Document {
                     "start a new node n4 with --join",
                     "raftctl member replace n3 n4 HOST:PORT"),
             safe("n3 has a new address", "raftctl member update n3 HOST:PORT"),
-            safe("n3 does not catch up", "raftctl snapshot install n3"),
+            safe("n3 is not catching up", "raftctl snapshot install n3"),
             safe("A crash interrupted a write", "start raftd; it repairs the log itself"),
             safe("raftd exits 65: damaged log", "raftctl log rebuild --data-dir DIR"),
             safe(
@@ -43,7 +43,7 @@ final class RecoveryGuide implements Document {
             safe("A running node has lost files", "keep it running, and run raftctl doctor"),
             new Remedy(
                     "A quorum is lost for good",
-                    "maybe the last writes",
+                    "possibly the last writes",
                     List.of(
                             "stop the remaining nodes",
                             "raftctl recover survey --data-dir DIR >SURVEY",
@@ -85,7 +85,7 @@ final class RecoveryGuide implements Document {
                                 Column.of("COMMAND", Row::step)),
                         rows)
                 .line("")
-                .line("You lose no data unless the row says so. If no row fits: raftctl doctor")
+                .line("You lose no data unless the row says so. If no row applies: raftctl doctor")
                 .line("Never put back an older copy of a data directory")
                 .line("Never start a member on an empty directory with only itself in --bootstrap")
                 .line("Never delete files in a data directory, except archive, damaged and"

@@ -8,8 +8,8 @@ package io.raftctl.cli;
  */
 public enum CommandExit {
     LOCK_LOST(123, "the lock was lost while CMD ran"),
-    LOCK_HELD(124, "the lock was not obtained within --wait"),
-    NOT_STARTED(125, "raftctl failed before CMD began"),
+    LOCK_HELD(124, "the lock was not acquired within --wait"),
+    NOT_STARTED(125, "raftctl failed before CMD started"),
     CANNOT_EXECUTE(126, "CMD cannot be started"),
     NO_SUCH_COMMAND(127, "CMD was not found");
 

@@ -46,7 +46,7 @@ public final class Confirmation {
             return;
         }
         if (!console.isTerminal("STDIN")) {
-            throw Failure.usage("no terminal to ask for confirmation")
+            throw Failure.usage("cannot ask for confirmation without a terminal")
                     .unchanged()
                     .withDetails(List.of(question))
                     .withNext("add --yes to confirm");

@@ -49,7 +49,7 @@ public final class ConnectionOptions {
         variables = new Variables(console);
         endpoints = syntax.text(
                         "-e --endpoints HOST:PORT,...",
-                        "nodes to ask; one is enough (RAFTCTL_ENDPOINTS)")
+                        "nodes to connect to; one is enough (RAFTCTL_ENDPOINTS)")
                 .inherited();
         contexts = new ContextOption(syntax, console);
         Syntax trust = syntax.last();
@@ -217,11 +217,11 @@ public final class ConnectionOptions {
     public void useNodeFile(NodeFile settings, Path path) {
         ClusterContext cluster = settings.context();
         if (cluster == null) {
-            throw Failure.usage(path + " has no address of a node")
+            throw Failure.usage(path + " does not contain a node address")
                     .withNext("set listen in that file");
         }
         if (contexts().isExplicit()) {
-            throw Failure.usage("--config and --context both name a cluster")
+            throw Failure.usage("--config and --context cannot be used together")
                     .withNext("omit one of them");
         }
         useContext(cluster);

@@ -68,7 +68,7 @@ record ErrorReporter(Globals globals) {
         }
         return failure.withMessage("no node answers at the default addresses")
                 .withNext(
-                        Step.of("name your nodes with -e HOST:PORT or RAFTCTL_ENDPOINTS"),
+                        Step.of("specify your nodes with -e HOST:PORT or RAFTCTL_ENDPOINTS"),
                         Step.note("or start a test cluster:").command("playground", "--detach"));
     }
 

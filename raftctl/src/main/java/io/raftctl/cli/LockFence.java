@@ -83,8 +83,7 @@ public final class LockFence {
 
     /** Declares {@code --no-fence}, which every verb that writes keys has. */
     void declareOption(Syntax syntax) {
-        off = syntax.flag(
-                "--no-fence", "when run by raftctl lock, write even if the lock has been lost");
+        off = syntax.flag("--no-fence", "under raftctl lock, write even if the lock has been lost");
     }
 
     /** Fences the client's writes of keys, which then throw if the lock is lost. */
@@ -198,7 +197,8 @@ public final class LockFence {
                                 ? List.of()
                                 : List.of(
                                         "the lock was taken in cluster " + holder.cluster,
-                                        "cluster " + successor + " has replaced that one"))
+                                        "cluster " + successor
+                                                + " has since replaced that cluster"))
                 .withNext("stop this job, or add --no-fence to write without the lock");
     }
 
@@ -220,7 +220,7 @@ public final class LockFence {
         } catch (IllegalArgumentException e) {
             throw Failure.usage("the variables of lock '" + lock + "' are invalid")
                     .withDetails(List.of("RAFTCTL_LOCK_TOKEN=" + token, VARIABLE + "=" + place))
-                    .withNext("leave them as raftctl lock has set them, or add --no-fence");
+                    .withNext("keep the values that raftctl lock set, or add --no-fence");
         }
     }
 

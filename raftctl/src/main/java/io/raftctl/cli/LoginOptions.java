@@ -39,7 +39,8 @@ public final class LoginOptions {
         this.connection = connection;
         user = syntax.text("--user NAME", "log in as this user (RAFTCTL_USER)").inherited();
         passwordFile = syntax.path(
-                        "--password-file FILE", "the user's password, instead of a prompt")
+                        "--password-file FILE",
+                        "read the password from this file instead of prompting")
                 .inherited();
     }
 
@@ -78,19 +79,19 @@ public final class LoginOptions {
     public Map<String, Object> asSettings() {
         if (user.get() == null || user.get().isEmpty()) {
             if (file() != null) {
-                throw Failure.usage("there is a password, but no user").withNext("--user NAME");
+                throw Failure.usage("a password is set, but no user").withNext("--user NAME");
             }
             return Map.of();
         }
         if (TypedPasswords.password(user.get()) != null) {
-            throw Failure.usage("a context cannot hold a password")
+            throw Failure.usage("a context cannot store a password")
                     .withNext("--user NAME --password-file FILE");
         }
         Map<String, Object> settings = new LinkedHashMap<>(Map.of("user", user.get()));
         if (file() != null) {
             if (!Files.isRegularFile(file())) {
                 throw Failure.usage("--password-file " + file() + " is not a regular file")
-                        .withNext("write the password to a file, and name that");
+                        .withNext("write the password to a file, and pass that file");
             }
             settings.put("password-file", file().toAbsolutePath());
         }
@@ -159,7 +160,7 @@ public final class LoginOptions {
         String name = name();
         if (name == null) {
             if (user.get() == null ? file() != null : user.get().startsWith(":")) {
-                throw Failure.usage("there is a password, but no user").withNext("--user NAME");
+                throw Failure.usage("a password is set, but no user").withNext("--user NAME");
             }
             return null;
         }
@@ -180,7 +181,8 @@ public final class LoginOptions {
         String typed =
                 prompts ? PasswordInput.ask(console, "Password of " + source.name() + ": ") : null;
         if (typed == null) {
-            throw Failure.usage("no terminal to ask for the password of '" + source.name() + "'")
+            throw Failure.usage("there is no terminal to prompt for the password of '"
+                            + source.name() + "'")
                     .withNext("add --password-file FILE, or set " + PASSWORD);
         }
         return typed;

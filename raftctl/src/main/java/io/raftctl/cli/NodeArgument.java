@@ -45,14 +45,14 @@ public final class NodeArgument {
         if (parameter.get().startsWith("/") || parameter.get().startsWith(".")) {
             throw Failure.usage("'" + parameter.get() + "' is a path, not a node")
                     .withNext(
-                            Step.of("name a node, such as n1"),
+                            Step.of("specify a node, such as n1"),
                             Step.note("to read a stopped node, use --data-dir DIR"),
                             Step.note("to write a backup, use")
                                     .command("snapshot", "save", "FILE"));
         }
         if (option.get() != null && !option.get().equals(parameter.get())) {
-            throw Failure.usage("two nodes are named: '" + parameter.get() + "' and '"
-                            + option.get() + "'")
+            throw Failure.usage("two different nodes were specified: '" + parameter.get()
+                            + "' and '" + option.get() + "'")
                     .withNext("name only one");
         }
         return parameter.get();

@@ -27,7 +27,7 @@ public final class OptionValues {
     static OutputFormat format(String text) {
         if (text.equalsIgnoreCase("yaml")) {
             throw new InvalidInputException(
-                    "'" + text + "' is not table, wide, json or jsonl",
+                    "'" + text + "' is not a supported format (table, wide, json or jsonl)",
                     "--output json (YAML parsers can read it)");
         }
         return oneOf(OutputFormat.values(), text);
@@ -54,7 +54,7 @@ public final class OptionValues {
         String id = text.strip();
         if (!id.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
             throw new InvalidInputException(
-                    "'" + text + "' is not a cluster id of 36 characters",
+                    "'" + text + "' is not a valid cluster id (36 characters)",
                     "copy the id from: raftctl status -o json");
         }
         return UUID.fromString(id);

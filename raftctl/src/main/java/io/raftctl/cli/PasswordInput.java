@@ -58,11 +58,11 @@ public final class PasswordInput {
         } catch (IOException e) {
             throw Failure.usage(
                             "cannot read the password from " + name + ": " + FileProblem.reason(e))
-                    .withNext("name a readable file that has the password in one line");
+                    .withNext("use a readable file that contains the password on a single line");
         }
         if (text.isEmpty() || text.contains("\n")) {
             throw Failure.usage(name + (text.isEmpty() ? " is empty" : " has several lines"))
-                    .withNext("put the password there, in one line");
+                    .withNext("put the password there, on a single line");
         }
         return text;
     }
@@ -79,7 +79,7 @@ public final class PasswordInput {
                     : askOnTerminal(safe);
             if (answer != null && answer.isEmpty()) {
                 throw Failure.usage("the password is empty")
-                        .withNext("run this command again, and type it");
+                        .withNext("run this command again, and enter a password");
             }
             return answer;
         } catch (InterruptedIOException e) {

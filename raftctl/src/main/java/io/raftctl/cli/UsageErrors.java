@@ -52,11 +52,11 @@ final class UsageErrors {
         }
         String flag = line.flagWithValue();
         if (flag != null) {
-            return Failure.usage("'" + flag + "' has a value, but the option takes none")
+            return Failure.usage("'" + flag + "' is invalid: the option does not take a value")
                     .withNext(TypedLine.name(flag));
         }
         if (e instanceof OverwrittenOptionException twice) {
-            return Failure.usage(name(twice.getOverwritten()) + " is given more than once")
+            return Failure.usage(name(twice.getOverwritten()) + " was specified more than once")
                     .withNext("pass it only once");
         }
         if (e.getArgSpec() != null && e.getValue() != null) {
@@ -171,7 +171,7 @@ final class UsageErrors {
                     .withNext(help());
         }
         if (args.getFirst().group() != null) {
-            return Failure.usage("one of these options is needed: " + alternatives())
+            return Failure.usage("one of these options is required: " + alternatives())
                     .withNext(help());
         }
         List<String> names = args.stream().map(UsageErrors::name).toList();

@@ -127,7 +127,7 @@ final class VerbExecution {
                         globals.invocation().hasChanged()
                                 ? ErrorCode.PARTLY_DONE
                                 : ErrorCode.FAILED,
-                        "out of memory: raftctl's heap has " + Phrases.size(heap))
+                        "out of memory: raftctl's heap is limited to " + Phrases.size(heap))
                 .withNext("check the input, or raise the heap: RAFTCTL_JAVA_OPTS=-Xmx"
                         + 4 * (heap >> 20) + "m");
     }
@@ -149,7 +149,7 @@ final class VerbExecution {
         if (dashAfterEquals || longWithOneDash) {
             TypedLine line = new TypedLine(parser.getCommandSpec(), args);
             if (line.optionWithoutValue() != null || line.unknownOption() != null) {
-                throw new ParameterException(parser, "an option was misread");
+                throw new ParameterException(parser, "an option could not be parsed");
             }
         }
         return parsed;

@@ -44,7 +44,7 @@ public final class VersionCommand extends Verb {
                 .filter(argument -> argument.startsWith(flag))
                 .map(argument -> argument.substring(flag.length()))
                 .reduce((_, last) -> last)
-                .map(file -> loaded ? file : "none, because Java has refused " + file)
+                .map(file -> loaded ? file : "none, because Java rejected " + file)
                 .orElse("none");
     }
 

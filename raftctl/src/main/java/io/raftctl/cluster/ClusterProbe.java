@@ -146,7 +146,7 @@ public final class ClusterProbe implements Closeable {
                 .map(n -> new Failure.Endpoint(n.address(), n.advice().problem()))
                 .toList();
         if (view.nodes().stream().anyMatch(NodeView::isBusy)) {
-            return new Failure(code, "raftd runs, but is too busy to answer", endpoints)
+            return new Failure(code, "raftd is running, but is too busy to answer", endpoints)
                     .withNext(new MemberAdvice(view).whenOnlyBusyNodesAnswer());
         }
         for (NodeView node : view.nodes()) {
@@ -159,7 +159,7 @@ public final class ClusterProbe implements Closeable {
         }
         Failure failure = new Failure(
                         code,
-                        "no node answers from here; the cluster may still serve others",
+                        "no node answers from here; the cluster may still be serving other clients",
                         endpoints)
                 .then(GeneralSteps.CHECK_ENDPOINTS);
         return failure.isRefusedByAll()

@@ -68,7 +68,7 @@ public record ClusterSummary(String word, Tone tone, String leader, String voter
         List<String> lines = new ArrayList<>();
         byRelay.forEach((relay, ids) -> lines.add(
                 Phrases.and(ids.stream().sorted().toList()) + (ids.size() == 1 ? " was" : " were")
-                        + " asked through " + relay + ", because this machine cannot reach "
+                        + " queried through " + relay + ", because this machine cannot reach "
                         + (ids.size() == 1 ? "it" : "them")));
         return lines;
     }

@@ -138,7 +138,7 @@ final class NodeDetails {
                 s -> (requests == null
                                 ? "-"
                                 : ShortText.grouped(Math.round(requests.doubleValue())))
-                        + " reads and writes a second");
+                        + " reads and writes per second");
         NodeActivity activity = node.activity();
         if (activity != null) {
             addProcess(activity);
@@ -165,15 +165,15 @@ final class NodeDetails {
                         "GC pauses",
                         pausedMs == null
                                 ? null
-                                : Math.round(pausedMs) + " ms a second; "
+                                : Math.round(pausedMs) + " ms per second; "
                                         + ShortText.grouped(process.getPauses())
                                         + " since the start, "
-                                        + Phrases.duration(process.getPausedMs()) + " in all")
+                                        + Phrases.duration(process.getPausedMs()) + " in total")
                 .put(
                         "Traffic",
                         in == null || out == null
                                 ? null
-                                : Phrases.size(Math.round(in)) + " a second from clients, "
+                                : Phrases.size(Math.round(in)) + " per second from clients, "
                                         + Phrases.size(Math.round(out)) + " to them");
     }
 

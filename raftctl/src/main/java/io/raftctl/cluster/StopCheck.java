@@ -33,11 +33,11 @@ public record StopCheck(ClusterView view, NodeView member) {
             return "the leader " + view.leader() + " does not answer";
         }
         if (view.joint()) {
-            return "the voters are being changed";
+            return "a membership change is in progress";
         }
         Voters<NodeView> rest = view.voters().without(member);
         return rest.surplus(rest.fit()::contains) >= 0 && !rest.apart().isEmpty()
-                ? "the other voters could not elect a leader, because they do not reach each other"
+                ? "the other voters could not elect a leader, because they cannot reach each other"
                 : count("would stay");
     }
 

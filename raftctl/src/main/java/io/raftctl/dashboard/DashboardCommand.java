@@ -39,7 +39,7 @@ public final class DashboardCommand extends Verb {
     private static final String STREAM = "-";
 
     private final Flag readonly =
-            syntax.flag("--readonly", "refuse the keys and commands that change something");
+            syntax.flag("--readonly", "disable the shortcuts and commands that make changes");
     private final Value<Duration> refresh = SharedOptions.interval(
                     syntax, "--refresh", "time between polls, 100ms to 1m (default 1s)")
             .orElse(Duration.ofSeconds(1));
@@ -119,7 +119,7 @@ public final class DashboardCommand extends Verb {
     private void checkOptions() {
         if (refresh.get().compareTo(MIN_REFRESH) < 0 || refresh.get().compareTo(MAX_REFRESH) > 0) {
             throw Failure.usage("--interval " + Text.exactly(refresh.get().toMillis())
-                            + " is not between 100ms and 1m")
+                            + " is out of range: it must be between 100ms and 1m")
                     .withNext("--interval 1s");
         }
         if (replay.get() != null
@@ -131,7 +131,7 @@ public final class DashboardCommand extends Verb {
             throw Failure.usage("--once cannot be used with --record").withNext("omit --once");
         }
         if (isStream(replay.get()) && !once.isSet()) {
-            throw Failure.usage("stdin cannot supply both the recording and your keys")
+            throw Failure.usage("stdin cannot supply both the recording and keyboard input")
                     .withNext("add --once, or save the recording to a file");
         }
     }

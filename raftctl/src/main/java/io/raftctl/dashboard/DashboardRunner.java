@@ -78,7 +78,7 @@ final class DashboardRunner {
             }
             if (actions.isChanging()) {
                 throw new Failure(ErrorCode.REFUSED, "a change is still in progress")
-                        .withNext("wait until it has ended");
+                        .withNext("wait until it has finished");
             }
         }
 

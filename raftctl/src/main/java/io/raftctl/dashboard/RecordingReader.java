@@ -28,7 +28,7 @@ final class RecordingReader implements Closeable {
     /** The format version of the lines after the header. */
     static final int FORMAT = 1;
 
-    private static final String CHECK_FILE = "name a file that raftctl dashboard --record wrote";
+    private static final String CHECK_FILE = "specify a file written by raftctl dashboard --record";
 
     private final String name;
     private final TextFile in;
@@ -77,11 +77,11 @@ final class RecordingReader implements Closeable {
             }
             JsonFields header = JsonFields.of(line);
             if (!header.string("recording").equals(KIND)) {
-                throw notARecording("its header does not say '" + KIND + "'");
+                throw notARecording("its header does not contain '" + KIND + "'");
             }
             if (header.number("format") != FORMAT) {
-                throw Failure.usage(name + " is a recording of format " + header.number("format")
-                                + "; this raftctl plays format " + FORMAT)
+                throw Failure.usage(name + " uses the unsupported recording format "
+                                + header.number("format") + "; this raftctl plays format " + FORMAT)
                         .withNext("play it with raftctl " + header.string("version"));
             }
             refreshMs = header.number("refreshMs");
@@ -89,7 +89,7 @@ final class RecordingReader implements Closeable {
             throw notARecording("it is not UTF-8 or UTF-16 text");
         } catch (IllegalArgumentException e) {
             throw notARecording(
-                    "line " + in.lineNumber() + " is not its header: " + e.getMessage());
+                    "line " + in.lineNumber() + " is not a valid header: " + e.getMessage());
         } catch (IOException e) {
             throw unreadable(name, e);
         }

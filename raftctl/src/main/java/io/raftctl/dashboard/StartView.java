@@ -43,8 +43,8 @@ enum StartView {
             }
             choices.add(view.name().toLowerCase(Locale.ROOT));
         }
-        throw Failure.usage(
-                        "--view " + typed + " is not between 0 and 9, and not the name of a view")
+        throw Failure.usage("--view " + typed
+                        + " is invalid: it must be a view name or a number from 0 to 9")
                 .withNext(Phrases.or(choices));
     }
 }

@@ -62,7 +62,7 @@ final class TypedRun extends VerbRun {
         if (mayChange && readonly) {
             throw new Failure(
                             ErrorCode.REFUSED,
-                            "--readonly refuses commands that can change something")
+                            "--readonly does not allow commands that can make changes")
                     .withNext("start the dashboard without --readonly");
         }
         super.starting(mayChange, needsTerminal);

@@ -14,7 +14,8 @@ final class DefectReport {
     static void check(Globals globals, Contents contents) {
         for (String leftover : contents.crashLeftovers()) {
             globals.say(leftover);
-            globals.say("  A crash left this. It is harmless: raftd removes it when it starts.");
+            globals.say(
+                    "  This was left by a crash. It is harmless: raftd removes it when it starts.");
         }
         if (contents.damage() != null) {
             throw contents.damage();

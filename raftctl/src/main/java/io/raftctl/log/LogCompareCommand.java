@@ -100,13 +100,14 @@ final class LogCompareCommand extends Verb {
             if (status == null) {
                 globals().say(node.name() + " is unreachable: " + node.error());
             } else if (node.isDamaged()) {
-                globals().warn(node.name() + " is damaged, and is left out: " + status.getDamage());
+                globals().warn(node.name() + " is damaged, and was skipped: " + status.getDamage());
             } else if (view.clusterId() == null
                     || status.getCluster().equals(Uuids.bytes(view.clusterId()))) {
                 running.add(node.name());
             } else {
                 globals()
-                        .say(node.name() + " at " + node.address() + " has no log of this cluster");
+                        .say(node.name() + " at " + node.address()
+                                + " has no log from this cluster");
             }
         }
         return running;

@@ -71,7 +71,7 @@ final class LogRebuildCommand extends Verb {
                 consequences().forEach(page::line);
             } else {
                 page.line("Dropped the log of " + plan.node()
-                        + "; it votes again when it has caught up");
+                        + "; it can vote again once it has caught up");
                 String node = String.valueOf(plan.node());
                 Step start = Step.manual(ManualAction.START, "start raftd", node);
                 page.next(commands.address(start.thenRun("wait", "caught-up=" + node)));
@@ -131,7 +131,7 @@ final class LogRebuildCommand extends Verb {
                 throw e;
             }
             if (!globals().format().isJson()) {
-                globals().say("Cannot ask the cluster: " + e.problem());
+                globals().say("Cannot query the cluster: " + e.problem());
             }
         }
         return answer;
@@ -182,7 +182,7 @@ final class LogRebuildCommand extends Verb {
             }
             print(document);
             if (plan.inProgress() && !globals().format().isJson()) {
-                globals().say(plan.node() + " is being rebuilt already; start raftd to continue");
+                globals().say(plan.node() + " is already being rebuilt; start raftd to continue");
             }
         }
     }

@@ -41,7 +41,7 @@ final class LogRepairCommand extends Verb {
             TornTail torn = plan.torn();
             if (torn != null) {
                 new ChangePlan(
-                                "Cut off the torn write? It was never acknowledged.",
+                                "Remove the torn write? It was never acknowledged.",
                                 consequences(torn))
                         .carryOut(globals(), dryRun.isSet(), log::cut);
             }

@@ -67,8 +67,8 @@ sealed class LogShowCommand extends Verb permits LogTailCommand {
             .commaSeparated()
             .repeatable();
     private final Option<String> prefix = syntax.text("--prefix PREFIX", """
-            show only the writes that may change a key with this prefix, and the ends of leases that
-            have deleted one. --key PREFIX works too
+            show only the writes that may change a key with this prefix, and the expired or
+            revoked leases that deleted one. --key PREFIX works too
             """).narrowing();
     private final Value<List<String>> by =
             syntax.text("--by NAME", """
@@ -157,7 +157,8 @@ sealed class LogShowCommand extends Verb permits LogTailCommand {
 
     private void checkOptions() {
         if (begin() < 1 || end() < 1) {
-            throw Failure.usage("no index " + Math.min(begin(), end()) + ": the first index is 1")
+            throw Failure.usage(
+                            "invalid index " + Math.min(begin(), end()) + ": the first index is 1")
                     .withNext("use 1 or more, or --last 10 for the newest entries");
         }
         if (end() < begin()) {
@@ -318,7 +319,7 @@ sealed class LogShowCommand extends Verb permits LogTailCommand {
         if (places.size() > 1) {
             globals()
                     .say("The leader's clock was changed, so " + start + " may begin at index "
-                            + Phrases.or(places) + "; this list begins at the first");
+                            + Phrases.or(places) + "; this list begins at the first match");
         }
         return places.first() == times.firstIndex() ? first : places.first();
     }
@@ -371,9 +372,9 @@ sealed class LogShowCommand extends Verb permits LogTailCommand {
         if (rows.decoder.lastUnknownEnd() > unknownEndSaid) {
             unknownEndSaid = rows.decoder.lastUnknownEnd();
             globals()
-                    .warn("Leases have ended up to index " + unknownEndSaid
-                            + ", and may have deleted such keys; only the history"
-                            + " of a running cluster can show which");
+                    .warn("Leases that ended at or before index " + unknownEndSaid
+                            + " may have deleted matching keys; only the history"
+                            + " of a running cluster can show which keys");
         }
         if (rows.lacksCaller && !by.get().isEmpty() && !saidThatCallersLack) {
             saidThatCallersLack = true;

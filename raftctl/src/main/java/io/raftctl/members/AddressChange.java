@@ -36,14 +36,14 @@ record AddressChange(NodeView member, Endpoint address, boolean answers) {
                     && ProbedNode.advertisesWrongly(member.name(), address, view, globals)) {
                 throw e;
             }
-            changes.warn(e.getMessage() + ", so it counts as down");
+            changes.warn(e.getMessage() + ", so the node is considered down");
             return new AddressChange(member, address, false);
         }
         found.checkId(member.name());
         if (!found.diskId().equals(member.diskId())) {
             throw new Failure(
                             ErrorCode.MISMATCH,
-                            member.name() + " at " + address + " runs on a different disk")
+                            member.name() + " at " + address + " is running on a different disk")
                     .withDetails(
                             List.of("found     " + found.diskId(), "expected  " + member.diskId()))
                     .withNext(Step.of("mount the old disk, or:")

@@ -67,7 +67,7 @@ final class CatchUp {
             if (step == JoinStep.SUPERSEDED) {
                 throw new Failure(
                         ErrorCode.MISMATCH,
-                        learner.getNode() + " has lost its disk while it caught up");
+                        learner.getNode() + " lost its disk while it was catching up");
             }
             NodeView.Progress stored = node == null ? null : node.progress();
             long match = stored == null ? 0 : stored.matchIndex();
@@ -125,7 +125,7 @@ final class CatchUp {
                 ? ""
                 : ", and " + fitness.phrase;
         return (progress.match() == null
-                        ? "it has confirmed no entry"
+                        ? "it has not acknowledged any entries"
                         : "it has entries up to index " + progress.matchIndex())
                 + heard;
     }

@@ -30,7 +30,7 @@ record ChangeDocument(
         } else if (dryRun) {
             description.plan(changed, zones, steps).forEach(page::line);
             unchecked.forEach(
-                    id -> page.line(id + " is not checked, because it does not answer yet"));
+                    id -> page.line(id + " was not checked, because it does not answer yet"));
         } else {
             page.line(description.result(changed));
             if (zones.changesVoters()) {

@@ -23,7 +23,7 @@ public final class ChangeOptions {
                 """);
         dryRun = SharedOptions.dryRun(syntax);
         force = syntax.flag("--force", """
-                proceed even if the change loses the quorum, or a new voter weakens it
+                proceed even if the change would lose the quorum, or a new voter would weaken it
                 """);
     }
 

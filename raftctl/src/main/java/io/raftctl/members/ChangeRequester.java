@@ -124,7 +124,7 @@ public final class ChangeRequester implements Closeable {
                 throw new Failure(
                                 ErrorCode.REFUSED,
                                 "this command uses the certificate of " + member.name()
-                                        + ", which is removed before the change is complete")
+                                        + ", which would be removed before the change is complete")
                         .unchanged()
                         .withNext("run it on another node, or with an admin's certificate");
             }
@@ -260,8 +260,9 @@ public final class ChangeRequester implements Closeable {
             List<Step> steps = new MemberAdvice(view).unreachable(member, true);
             throw new Failure(
                             ErrorCode.REFUSED,
-                            member.name() + " is a " + (member.isVoter() ? "voter" : "learner")
-                                    + " already, on another disk")
+                            member.name() + " is already a "
+                                    + (member.isVoter() ? "voter" : "learner")
+                                    + ", but with a different disk")
                     .withNext(steps.isEmpty() ? List.of(Step.run("doctor")) : steps);
         }
     }
@@ -304,7 +305,8 @@ public final class ChangeRequester implements Closeable {
                             ErrorCode.REFUSED,
                             "the id or address conflicts with the current members",
                             e.endpoints())
-                    .withDetails(List.of("cannot ask the leader why: " + e.getMessage()))
+                    .withDetails(
+                            List.of("cannot get the details from the leader: " + e.getMessage()))
                     .withNext(Step.run("member", "list"));
         }
     }

@@ -13,7 +13,8 @@ import io.raftd.raft.model.Configuration;
 final class FeatureLevelRaiseCommand extends Verb {
     private static final int NEWEST = Configuration.NEWEST_LEVEL;
 
-    private static final String FINAL = "Releases that do not support it can never join again.";
+    private static final String FINAL =
+            "Releases that do not support this level can never join again.";
 
     private final ChangeOptions options = new ChangeOptions(syntax);
 

@@ -41,7 +41,7 @@ final class MemberAddCommand extends Verb {
             wait until the node has caught up, but do not make it a voter
             """);
     private final Flag noWait =
-            syntax.flag("--no-wait", "add the node as a learner and return at once");
+            syntax.flag("--no-wait", "add the node as a learner and return immediately");
     private final Value<Duration> stallTimeout = SharedOptions.joinStall(syntax);
     private final ChangeOptions options = new ChangeOptions(syntax);
 
@@ -92,7 +92,8 @@ final class MemberAddCommand extends Verb {
         }
         NodeView member = view.member(id);
         if (member == null) {
-            throw Failure.usage("no node " + id + " is waiting to join, so its address is needed")
+            throw Failure.usage("no node " + id
+                            + " is waiting to join, so you must specify its address")
                     .withNext(
                             Step.run("member", "add", id, "HOST:PORT"),
                             Step.note("or start it " + ProbedNode.howToStart(view)));

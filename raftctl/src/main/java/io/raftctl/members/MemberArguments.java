@@ -76,7 +76,7 @@ public final class MemberArguments {
             throw notFound(view, text);
         }
         if (!NodeId.isValid(text)) {
-            throw Failure.usage("'" + text + "' is not a node id or an address")
+            throw Failure.usage("'" + text + "' is not a valid node id or address")
                     .withNext(Step.run("member", "list"));
         }
         if (view.leaderNode() != null

@@ -77,9 +77,10 @@ final class MemberCanStopCommand extends Verb {
         if (view.members().stream().anyMatch(member -> member.witness() != null)) {
             Step next = view.members().stream().anyMatch(NodeView::isBusy)
                     ? MemberAdvice.WHEN_BUSY
-                    : Step.of("run this command on a machine that reaches every node");
+                    : Step.of("run this command on a machine that can reach every node");
             return new Failure(
-                            ErrorCode.REFUSED, "cannot tell whether " + node.name() + " can stop")
+                            ErrorCode.REFUSED,
+                            "cannot tell whether " + node.name() + " can be stopped safely")
                     .withDetails(Assessment.of(view).reasonTexts())
                     .withNext(next);
         }

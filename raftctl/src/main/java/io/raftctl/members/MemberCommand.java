@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemberCommand extends VerbGroup {
     public MemberCommand() {
         super("""
-                Look at, add, remove and replace nodes
+                Inspect, add, remove and replace nodes
                 $ raftctl member list
                 $ raftctl member show n2
                 $ raftctl member add n4 10.0.0.4:7001

@@ -32,7 +32,7 @@ final class MemberReconfigureCommand extends Verb {
 
     MemberReconfigureCommand() {
         super(Effect.CHANGES_CLUSTER, """
-                Bring the cluster to a list of members
+                Change the membership to match a list
                 Adds, promotes, demotes and moves members as needed, and replaces those that run on
                 an empty disk. Every voter or learner that you do not list is removed for good. The
                 command shows these steps and asks for confirmation. A dry run works before the new
@@ -144,7 +144,7 @@ final class MemberReconfigureCommand extends Verb {
     private static String question(List<String> voters, List<MemberStep> steps) {
         return "Make " + Phrases.and(voters)
                 + (voters.size() == 1 ? " the only voter" : " the voters")
-                + clause(steps, MemberStep.Action.REPLACE, ", and give up the old disk of %s")
+                + clause(steps, MemberStep.Action.REPLACE, ", and discard the old disk of %s")
                 + clause(steps, MemberStep.Action.REMOVE, ", and remove %s for good") + "?";
     }
 

@@ -35,7 +35,7 @@ final class MemberReplaceCommand extends Verb {
                     "OLD",
                     String.class,
                     MemberArguments::normalize,
-                    "id or address of the voter that leaves")
+                    "id or address of the voter to replace")
             .required();
     private final Value<String> newText = syntax.text("NEW", """
             id of the node that takes its place, or NEW=HOST:PORT
@@ -109,7 +109,8 @@ final class MemberReplaceCommand extends Verb {
                                     id
                                             + (old.isDamaged()
                                                     ? " still has its disk, whose files are damaged"
-                                                    : " still runs, although its files are lost"))
+                                                    : " is still running, although its"
+                                                            + " files are lost"))
                             .withNext(
                                     Step.run("doctor"),
                                     Step.note("to replace the disk, start " + id
@@ -118,7 +119,7 @@ final class MemberReplaceCommand extends Verb {
                 changes.checkAddress(old, address);
                 changes.print(description(id, id), changes.confirmVoter(old));
                 if (!globals().format().isJson()) {
-                    globals().say(id + " already votes with its current disk");
+                    globals().say(id + " is already a voter with its current disk");
                 }
                 return;
             }
@@ -183,7 +184,7 @@ final class MemberReplaceCommand extends Verb {
                 ? address
                 : ProbedNode.waitingAddress(id, changes.view(), globals());
         if (known == null && !sameId && member == null) {
-            throw Failure.usage(id + " is not a member yet, so its address is needed")
+            throw Failure.usage(id + " is not a member yet, so you must specify its address")
                     .withNext(Step.run("member", "replace", old.name(), id, "HOST:PORT"));
         }
         Endpoint at = known == null
@@ -208,7 +209,7 @@ final class MemberReplaceCommand extends Verb {
                             ManualAction.START_EMPTY,
                             "start raftd there " + ProbedNode.howToStart(changes.view()),
                             id),
-                    Step.note("if it runs elsewhere:")
+                    Step.note("if it is running elsewhere:")
                             .command("member", "replace", id, id, "HOST:PORT"));
         }
     }

@@ -280,7 +280,7 @@ final class Reconfiguration {
         if (!MemberStep.between(MemberStep.members(result), wanted).isEmpty()) {
             throw new Failure(
                             result.getUnchanged() ? ErrorCode.BUSY : ErrorCode.PARTLY_DONE,
-                            "somebody else has changed the members meanwhile")
+                            "someone else changed the membership in the meantime")
                     .withNext(GeneralSteps.RUN_AGAIN);
         }
         return result;

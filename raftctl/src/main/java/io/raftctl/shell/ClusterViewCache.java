@@ -113,7 +113,7 @@ final class ClusterViewCache implements Closeable {
             return;
         }
         if (cluster != null && !cluster.equals(found)) {
-            globals.warn("the nodes now belong to cluster " + found + ", no longer to " + cluster);
+            globals.warn("the nodes now belong to cluster " + found + " instead of " + cluster);
         }
         cluster = found;
     }

@@ -104,7 +104,7 @@ final class InteractiveShell {
         Thread preparation = new Thread(session::prepare, "completion");
         preparation.setDaemon(true);
         preparation.start();
-        session.say("Type help for the commands. Tab completes, Ctrl-C stops one, Ctrl-D exits.");
+        session.say("Type help for the commands. Tab completes, Ctrl-C interrupts, Ctrl-D exits.");
         while (true) {
             session.refresh(PROMPT_WAIT);
             String text;
@@ -201,7 +201,7 @@ final class InteractiveShell {
             session.console().err().println();
             verb.interrupt();
             if (verb.isHeld()) {
-                session.say("This step cannot be interrupted; the command stops after it");
+                session.say("This step cannot be interrupted; the command will stop after it");
             }
         }
     }

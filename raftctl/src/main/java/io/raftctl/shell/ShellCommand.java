@@ -66,7 +66,7 @@ public final class ShellCommand extends Verb {
                     .withNext("type a command such as status, or exit this shell first");
         }
         if (fileParameter.get() != null && fileOption.get() != null) {
-            throw Failure.usage("two scripts are given: " + fileOption.get() + " and "
+            throw Failure.usage("two scripts were specified: " + fileOption.get() + " and "
                             + fileParameter.get())
                     .withNext("run raftctl shell once for each script");
         }
@@ -125,6 +125,6 @@ public final class ShellCommand extends Verb {
     private static Failure unreadable(String name, IOException e) {
         ErrorCode code = e instanceof NoSuchFileException ? ErrorCode.NOT_FOUND : ErrorCode.FAILED;
         return new Failure(code, "cannot read " + name + ": " + FileProblem.reason(e))
-                .withNext("name a text file that has one raftctl command per line");
+                .withNext("specify a text file with one raftctl command per line");
     }
 }

@@ -32,7 +32,8 @@ record ShellLine(List<String> words, @Nullable Failure error) {
         }
         // Only the first word is checked, because a key or a value may contain a no-break space.
         if (error == null && !words.isEmpty() && words.getFirst().contains("\u00a0")) {
-            error = Failure.usage("the line has no-break spaces (U+00A0) between its words")
+            error = Failure.usage(
+                            "the line contains non-breaking spaces (U+00A0) between its words")
                     .withNext("replace them with ordinary spaces");
         }
         return new ShellLine(words, error);

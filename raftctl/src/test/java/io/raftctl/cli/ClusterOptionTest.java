@@ -69,10 +69,10 @@ class ClusterOptionTest {
             Result result = cluster.cli().run("status", "--cluster", bad);
             assertThat(result.exit()).isEqualTo(2);
             assertThat(result.err())
-                    .contains("'" + bad + "' is not a cluster id", "raftctl status");
+                    .contains("'" + bad + "' is not a valid cluster id", "raftctl status");
         }
         Result variable = cluster.cli().with("RAFTCTL_CLUSTER", "x").run("status");
         assertThat(variable.exit()).isEqualTo(2);
-        assertThat(variable.err()).contains("RAFTCTL_CLUSTER: 'x' is not a cluster id");
+        assertThat(variable.err()).contains("RAFTCTL_CLUSTER: 'x' is not a valid cluster id");
     }
 }

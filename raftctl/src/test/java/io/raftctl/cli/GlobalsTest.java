@@ -140,7 +140,7 @@ class GlobalsTest {
     @Test
     void badFormatsAreRefused() {
         assertThat(new Cli().run("version", "-o", "yaml").err())
-                .contains("'yaml' is not table, wide, json or jsonl");
+                .contains("'yaml' is not a supported format (table, wide, json or jsonl)");
         assertThat(new Cli().run("version", "-o").exit()).isEqualTo(2);
         assertThat(new Cli().with("RAFTCTL_OUTPUT", "yaml").run("version").exit())
                 .isEqualTo(2);

@@ -106,12 +106,12 @@ class DashboardCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--refresh 99ms | --interval 99ms is not between 100ms and 1m",
-                "--refresh 61s | --interval 61s is not between 100ms and 1m",
+                "--refresh 99ms | --interval 99ms is out of range: it must be between 100ms and 1m",
+                "--refresh 61s | --interval 61s is out of range: it must be between 100ms and 1m",
                 "--refresh soon | is not a duration",
                 "--view votes | next: overview, elections,",
-                "--view -1 | --view -1 is not between 0 and 9",
-                "--view 10 | --view 10 is not between 0 and 9",
+                "--view -1 | --view -1 is invalid: it must be a view name or a number",
+                "--view 10 | --view 10 is invalid: it must be a view name or a number",
                 "--replay f --record g | --replay cannot be used with --record",
                 "--replay f -e h:1 | --replay cannot be used with --endpoints",
                 "--once --record f | --once cannot be used with --record",

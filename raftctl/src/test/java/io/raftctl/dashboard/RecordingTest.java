@@ -243,7 +243,7 @@ class RecordingTest {
                 directory.resolve("newer"), header.replace("\"format\":1", "\"format\":2") + "\n");
         assertThatThrownBy(() -> RecordingReader.open(newer))
                 .isInstanceOf(Failure.class)
-                .hasMessageContaining("is a recording of format 2");
+                .hasMessageContaining("uses the unsupported recording format 2");
         assertThatThrownBy(() -> RecordingWriter.create(newer, REFRESH))
                 .isInstanceOf(Failure.class)
                 .hasMessageEndingWith("newer exists");

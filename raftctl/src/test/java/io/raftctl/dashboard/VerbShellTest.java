@@ -136,7 +136,7 @@ class VerbShellTest {
             strings = {"member remove n3 --yes", "kv put a 1", "put a 1", "kv watch a -- true"})
     void readonlyRefusesChanges(String line) throws InterruptedException {
         open(true);
-        assertThat(run(line)).contains("--readonly refuses", "exit code 6");
+        assertThat(run(line)).contains("--readonly does not allow", "exit code 6");
         assertThat(run("member list")).contains(" done ");
         assertThat(cluster.changes()).isEmpty();
     }

@@ -128,7 +128,7 @@ class AutopilotIT {
         cluster.awaitReady();
 
         assertThat(cluster.succeed("log", "compare").err())
-                .contains("n3 is damaged", "has no log of this cluster");
+                .contains("n3 is damaged", "has no log from this cluster");
     }
 
     @Test

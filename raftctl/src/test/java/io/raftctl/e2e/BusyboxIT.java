@@ -132,7 +132,7 @@ class BusyboxIT {
         startPlayground(1);
         Ended refused = Launchers.raftctl(environment, List.of("lock", "job", "--", "true"));
         assertThat(refused.exit()).isEqualTo(126);
-        assertThat(refused.err()).contains("this machine lacks setsid");
+        assertThat(refused.err()).contains("this machine does not have setsid");
 
         Files.createLink(tools.resolve("setsid"), tools.resolve("sh"));
         try (ProcessTree tree = new ProcessTree(dir)) {

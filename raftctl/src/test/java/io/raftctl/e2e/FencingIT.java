@@ -140,7 +140,7 @@ class FencingIT {
 
         Cli.Result refused = job.run("kv", "put", "k", "x", "-e", node.address());
         assertThat(refused.exit()).as(refused.err()).isEqualTo(7);
-        assertThat(refused.err()).contains("is no longer held", "has replaced that one");
+        assertThat(refused.err()).contains("is no longer held", "has since replaced that cluster");
         assertThat(job.run("kv", "put", "k", "x", "-e", etcd.endpoints()).exit())
                 .as("an unrelated cluster")
                 .isZero();

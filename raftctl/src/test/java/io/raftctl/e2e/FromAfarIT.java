@@ -45,7 +45,7 @@ class FromAfarIT {
         assertThat(health.out()).contains(conflict);
         assertThat(cluster.inside("member", "show", "n2").out()).contains("not a voter", conflict);
         assertThat(cluster.inside("member", "settings").out())
-                .startsWith("These differ, but should")
+                .startsWith("These settings differ, but should")
                 .containsPattern("heartbeat +3s \\(flag\\) +100ms \\(default\\)");
     }
 

@@ -30,7 +30,7 @@ class LeaderPriorityIT {
                                 ? List.of("--config", config.toString())
                                 : List.of("--leader-priority", "0")));
         cluster.awaitHealthy();
-        assertThat(cluster.inside("leader", "transfer", "n1").err()).doesNotContain("not last");
+        assertThat(cluster.inside("leader", "transfer", "n1").err()).doesNotContain("is temporary");
         assertThat(cluster.inside("member", "list").out()).doesNotContain("PRIORITY");
 
         Files.writeString(config, "leader-priority = 80\n");
@@ -42,6 +42,6 @@ class LeaderPriorityIT {
                 .containsPattern("(?m)^n1 .* 0\\nn2 .* 80\\nn3 .* 0$");
         assertThat(cluster.inside("elections", "history").out()).contains("handed over (priority)");
         assertThat(cluster.inside("leader", "transfer", "n3").err())
-                .contains("will not last: n3 has priority 0 and will hand over to n2");
+                .contains("temporary: n3 has priority 0 and will transfer leadership to n2");
     }
 }

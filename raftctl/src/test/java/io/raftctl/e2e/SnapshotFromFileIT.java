@@ -73,7 +73,7 @@ class SnapshotFromFileIT {
         LiveNode joiner = cluster.join("n4");
         assertThat(cluster.inside("snapshot", "install", "n4", "--from", seed, "--dry-run")
                         .out())
-                .contains("sends it only the log after index");
+                .contains("will send it only the log after index");
         Ended kept = cluster.inside("snapshot", "install", "n4", "--from", seed);
         assertThat(kept.out()).as(kept.err()).contains("until it is added");
         joiner.kill();

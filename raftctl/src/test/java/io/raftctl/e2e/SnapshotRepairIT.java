@@ -127,7 +127,7 @@ class SnapshotRepairIT {
         assertThat(cluster.ctl("health").out()).contains("have different data");
         cluster.succeed("leader", "transfer", follower);
         assertThat(cluster.ctl("snapshot", "install", leader, "--force").err())
-                .contains("so it may be the wrong one");
+                .contains("copy may be the wrong one");
         cluster.succeed("leader", "transfer", leader);
 
         cluster.succeed("snapshot", "install", follower, "--force");
@@ -227,8 +227,8 @@ class SnapshotRepairIT {
 
         cluster.awaitHealthy();
         assertThat(cluster.ctl("health").out())
-                .contains(leader + " has found its snapshot damaged")
-                .contains(follower + " has found its snapshot damaged");
+                .contains(leader + " has detected that its snapshot is damaged")
+                .contains(follower + " has detected that its snapshot is damaged");
         assertThat(cluster.succeed(
                                 "-e", cluster.get(follower).address(), "kv", "get", "k", "--stale")
                         .out())

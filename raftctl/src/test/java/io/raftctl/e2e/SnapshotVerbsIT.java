@@ -31,7 +31,7 @@ class SnapshotVerbsIT {
     void takesSavesInspectsAndVerifiesSnapshot() throws IOException {
         try (OperatedCluster cluster = OperatedCluster.ofThree(temp.resolve("cluster"))) {
             assertThat(cluster.succeed("snapshot", "install", "n3").err())
-                    .contains("has no snapshot yet, so it takes one");
+                    .contains("has no snapshot yet, so it is taking one");
             for (int i = 0; i < 5; i++) {
                 cluster.succeed("kv", "put", "key-" + i, "x".repeat(1000));
             }

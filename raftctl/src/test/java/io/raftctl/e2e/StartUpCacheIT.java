@@ -71,7 +71,7 @@ class StartUpCacheIT {
     void versionNamesTheCacheOnlyIfJavaUsesIt() {
         assertThat(version("")).containsPattern("\nstart-up archive: /.*/raftctl.aot\n");
         assertThat(version("-Xshare:auto")).endsWith("archive: none\n");
-        assertThat(version("-XX:-UseCompressedOops")).contains("none, because Java has refused /");
+        assertThat(version("-XX:-UseCompressedOops")).contains("none, because Java rejected /");
     }
 
     private String version(String flags) {

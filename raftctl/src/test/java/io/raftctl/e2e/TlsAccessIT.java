@@ -56,7 +56,9 @@ class TlsAccessIT {
     static void assertDenied(ProcessCluster client, String command, String... phrases) {
         Ended ended = client.inside(command.split(" "));
         assertThat(ended.exit()).as("%s: %s", command, ended).isEqualTo(8);
-        assertThat(ended.err().lines().filter(line -> !line.endsWith("so it counts as down")))
+        assertThat(ended.err()
+                        .lines()
+                        .filter(line -> !line.endsWith("so the node is considered down")))
                 .as(command)
                 .singleElement()
                 .asString()
@@ -281,7 +283,7 @@ class TlsAccessIT {
         assertThat(cluster.as("monitor")
                         .inside("dashboard", "--once", "--view", "4")
                         .out())
-                .contains("You may not read the log");
+                .contains("You are not allowed to read the log");
         checkPrefix(cluster.as("web"), backup);
         checkLocksAndWatches(cluster, large);
         checkLocksWithinPrefix(cluster.as("web"));

@@ -112,7 +112,7 @@ class UndoIT {
             assertThat(scan(client)).containsExactlyInAnyOrderEntriesOf(expected);
             // The second run also deletes a key, if the killed one brought it back too late.
             assertThat(said)
-                    .containsPattern("(Brought back|Undid the changes of) [0-9,]+ keys")
+                    .containsPattern("(Brought back|Undid the changes to) [0-9,]+ keys")
                     .contains("changed later, and", "already reverted");
         }
     }
@@ -158,7 +158,7 @@ class UndoIT {
         daemons.look("snapshot", "take");
         assertThat(daemons.inside("undo", "--revision", "3..4", "--dry-run").out())
                 .contains("(revision 3..4)", "\n  - b  - c\n");
-        assertThat(daemons.inside("undo", "4", "--dry-run").err()).contains("write --revision 4");
+        assertThat(daemons.inside("undo", "4", "--dry-run").err()).contains("use --revision 4");
         assertThat(daemons.inside("undo", newestIndex(daemons, "d"), "--dry-run")
                         .err())
                 .doesNotContain("--revision");

@@ -72,7 +72,7 @@ class UsersIT {
         role get app                   | 0 | readwrite  the prefix 'app/'
         user delete root -y            | 6 | auth disable
         wait healthy                   | 0 |
-        health                         | 0 | passwords protect little
+        health                         | 0 | passwords offer little protection
         dashboard --once               | 0 | HEALTHY
         """;
 

@@ -142,13 +142,13 @@ class RepairAndRebuildTest {
         Result done = run("rebuild", "--yes");
         assertThat(done.exit()).isZero();
         assertThat(done.out())
-                .contains("Dropped the log of n1; it votes again", "next: start raftd");
+                .contains("Dropped the log of n1; it can vote again", "next: start raftd");
         assertThat(segments()).isEmpty();
         assertThat(Files.readString(data.resolve("identity"))).contains(" rebuilding\n");
         Result again = run("rebuild");
         assertThat(again.exit()).isZero();
         assertThat(again.out()).isEqualTo("unchanged\n");
-        assertThat(again.err()).startsWith("n1 is being rebuilt already");
+        assertThat(again.err()).startsWith("n1 is already being rebuilt");
         try (DataDirectory storage = SampleLog.open(data)) {
             assertThat(storage.stats()).isNotNull();
         }

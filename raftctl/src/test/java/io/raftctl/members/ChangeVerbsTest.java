@@ -110,7 +110,7 @@ class ChangeVerbsTest {
     void rejectsUnknownOrInvalidMember(String verb) {
         refused(member(verb, "n9", "-y"), 7, "no member 'n9'");
         refused(member(verb, "127.0.0.1:1", "-y"), 7, "no member '127.0.0.1:1'");
-        refused(member(verb, "n 9", "-y"), 2, "'n 9' is not a node id or an address");
+        refused(member(verb, "n 9", "-y"), 2, "'n 9' is not a valid node id or address");
         refused(member(verb), 2, "ID is missing");
     }
 
@@ -126,7 +126,12 @@ class ChangeVerbsTest {
     @ParameterizedTest
     @ValueSource(strings = {"remove", "demote"})
     void requiresYesWithoutTerminal(String verb) {
-        refused(member(verb, "n3"), 2, "no terminal to ask", verb.substring(1) + " n3?", "--yes");
+        refused(
+                member(verb, "n3"),
+                2,
+                "cannot ask for confirmation",
+                verb.substring(1) + " n3?",
+                "--yes");
         assertThat(member(verb, "n3", "-o", "json").error().get("exitCode").getAsInt())
                 .isEqualTo(2);
         assertThat(cluster.changes()).isEmpty();
@@ -271,7 +276,10 @@ class ChangeVerbsTest {
                 "the node at " + cluster.node(1).address() + " is n1, not n3");
         FakeNode wiped = cluster.wipe(cluster.node(3));
         String there = "localhost:" + wiped.address().split(":", 2)[1];
-        refused(member("update", "n3", there), 6, "n3 at " + there + " runs on a different disk");
+        refused(
+                member("update", "n3", there),
+                6,
+                "n3 at " + there + " is running on a different disk");
         refused(member("update", "n9", "127.0.0.1:1"), 7, "no member 'n9'");
         refused(member("update", "n2", "nowhere"), 2, "'nowhere' has no port");
     }
@@ -305,7 +313,7 @@ class ChangeVerbsTest {
         Result removed = cli.run("member", "remove", "n3", "--yes");
         assertThat(removed.exit()).isZero();
         assertThat(removed.err())
-                .isEqualTo("None of your endpoints is a member any more\n"
+                .isEqualTo("None of your endpoints is still a member\n"
                         + "  next: export RAFTCTL_ENDPOINTS=" + cluster.node(1).address() + ","
                         + cluster.node(2).address() + "\n");
         assertThat(member("remove", "n2", "--yes").err()).isEmpty();

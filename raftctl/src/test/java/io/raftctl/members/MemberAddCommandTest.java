@@ -66,7 +66,7 @@ class MemberAddCommandTest {
     @Test
     void takesTheFormOfBootstrap() {
         String node = "n4=" + n4.address();
-        refused(cluster.cli().run("member", "add", node, "h:1"), 2, "two addresses");
+        refused(cluster.cli().run("member", "add", node, "h:1"), 2, "two different addresses");
         refused(cluster.cli().run("member", "add", node, "n5=h:1"), 2, "several nodes");
         refused(cluster.cli().run("member", "add", node + ",n5=h:1"), 2, "several nodes");
         refused(cluster.cli().run("member", "add", "n4=h"), 2, "has no port");
@@ -235,7 +235,7 @@ class MemberAddCommandTest {
             return Answer.of(Response.newBuilder().setStatus(status));
         });
         assertThat(add("--stall-timeout", "1s").err())
-                .contains("n4 made no progress for 1 s", "n4 has 20 MiB of disk left");
+                .contains("n4 made no progress for 1 s", "n4 has 20 MiB of disk space left");
     }
 
     @Test
@@ -495,7 +495,7 @@ class MemberAddCommandTest {
         FakeNode wiped = cluster.wipe(n4);
         Result result = cluster.cli().run(words(wiped.address()));
         assertThat(result.exit()).isEqualTo(6);
-        assertThat(result.err()).contains("on another disk", "raftctl member remove n4");
+        assertThat(result.err()).contains("with a different disk", "raftctl member remove n4");
     }
 
     @Test
@@ -561,7 +561,7 @@ class MemberAddCommandTest {
     void findsTheAddressOfTheOnlyWaitingNode(String line) {
         String[] words = line.split(" ");
         Cli cli = cluster.cli().with("RAFTCTL_ENDPOINTS", cluster.node(1).address());
-        refused(cli.run(words), 2, "its address is needed");
+        refused(cli.run(words), 2, "you must specify its address");
         FakeNode twin = cluster.start("n5");
         waiting(asN4(n4), asN4(twin));
         refused(cli.run(words), 2, "several nodes", n4.address(), twin.address());

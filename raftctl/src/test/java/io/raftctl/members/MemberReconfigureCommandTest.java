@@ -145,7 +145,7 @@ class MemberReconfigureCommandTest {
                         n4 is added as a learner, at 127.0.0.1:1
                         n4 is promoted to voter
                         n3 is demoted to learner
-                        n4 is not checked, because it does not answer yet
+                        n4 was not checked, because it does not answer yet
                         """);
         assertThat(reconfigure(list, "--dry-run", "-o", "json").out())
                 .contains("\"wouldChange\":true", "\"diskId\":null", "\"unchecked\":[\"n4\"]");
@@ -156,7 +156,7 @@ class MemberReconfigureCommandTest {
     void asksBeforeItReplacesAnEmptyDisk() {
         cluster.wipe(cluster.node(3));
         String list = list(cluster.node(1), cluster.node(2), cluster.node(3));
-        refused(reconfigure(list), 2, "and give up the old disk of n3?");
+        refused(reconfigure(list), 2, "and discard the old disk of n3?");
         assertThat(reconfigure(list, "-y").out()).contains("n3 is replaced by its new disk");
     }
 

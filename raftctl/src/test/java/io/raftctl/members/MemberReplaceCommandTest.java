@@ -70,7 +70,7 @@ class MemberReplaceCommandTest {
                 .run("member", "replace", "n3", "n4", n4.address(), "--yes");
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.err())
-                .endsWith("None of your endpoints is a member any more\n"
+                .endsWith("None of your endpoints is still a member\n"
                         + "  next: export RAFTCTL_ENDPOINTS="
                         + cluster.node(1).address() + "," + cluster.node(2).address() + ","
                         + n4.address() + "\n");

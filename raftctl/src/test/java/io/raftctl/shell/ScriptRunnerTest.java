@@ -272,13 +272,13 @@ class ScriptRunnerTest {
     @Test
     void rejectsTwoScripts() {
         assertThat(new Cli().run("shell", "-f", "a", "b").err())
-                .contains("two scripts are given: a and b");
+                .contains("two scripts were specified: a and b");
     }
 
     @Test
     void rejectsNonBreakingSpacesBetweenWordsButKeepsThemInValues() {
         assertThat(stdin("kv\u00a0get\u00a0a\n").err())
-                .contains("stdin:1: the line has no-break spaces");
+                .contains("stdin:1: the line contains non-breaking spaces");
         assertThat(stdin("kv put a 1\u00a0kg\nkv get a\n").out()).isEqualTo("1\n1\u00a0kg\n");
     }
 

@@ -79,7 +79,7 @@ class LogStoryScenarioTest {
         succeed("kv compact --yes " + (Long.parseLong(succeed("kv put later 1")) - 1));
         world.run(5 * SECOND);
         assertThat(cli.run("log", "show", "--prefix", "short0").err())
-                .contains("may have deleted such keys");
+                .contains("may have deleted matching keys");
     }
 
     @Test
@@ -91,7 +91,7 @@ class LogStoryScenarioTest {
         world.run(5 * SECOND);
         Cli.Result search = cli.run("log", "show", "--prefix", "app/");
         assertThat(search.out()).doesNotContain("del app/short");
-        assertThat(search.err()).contains("may have deleted such keys");
+        assertThat(search.err()).contains("may have deleted matching keys");
     }
 
     @Test

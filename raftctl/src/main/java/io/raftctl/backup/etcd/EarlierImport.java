@@ -89,7 +89,7 @@ record EarlierImport(Globals globals, KeySource etcd, ImportTarget target, long 
             return;
         }
         List<String> details = new ArrayList<>();
-        details.add("a merge would keep the following, which are not in etcd:");
+        details.add("a merge would keep these items, which are not in etcd:");
         kept.stream().limit(NAMED).forEach(each -> details.add("  " + each));
         if (kept.size() > NAMED) {
             details.add("  and " + (kept.size() - NAMED) + " more");

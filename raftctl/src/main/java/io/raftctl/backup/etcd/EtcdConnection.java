@@ -110,8 +110,7 @@ final class EtcdConnection implements AutoCloseable {
                             ErrorCode.DENIED,
                             "the password was not sent to etcd at " + endpoint
                                     + ", because the connection has no TLS")
-                    .withNext(
-                            "add --cacert FILE, or on a trusted network write http://" + endpoint);
+                    .withNext("add --cacert FILE, or on a trusted network use http://" + endpoint);
         }
     }
 

@@ -44,7 +44,7 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
             if (unprotected && !insecure && !comparison.isComplete()) {
                 throw new Failure(
                                 ErrorCode.REFUSED,
-                                "raftd requires passwords, but etcd has authentication off")
+                                "raftd requires passwords, but etcd has authentication disabled")
                         .unchanged()
                         .withNext(
                                 Step.of("add the users to etcd, and then: etcdctl auth enable"),
@@ -89,11 +89,11 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
         }
         throw new Failure(
                         ErrorCode.REFUSED,
-                        "etcd is at revision " + etcdRevision + ", below raftd's "
-                                + source.revision())
+                        "etcd is at revision " + etcdRevision
+                                + ", which is lower than raftd's revision " + source.revision())
                 .withDetails(List.of("clients that remember a revision would miss changes"))
                 .withNext(
-                        Step.of("save it: etcdctl snapshot save etcd.db"),
+                        Step.of("back up etcd: etcdctl snapshot save etcd.db"),
                         Step.of("restore each member with: etcdutl snapshot restore etcd.db"
                                 + " --bump-revision " + (source.revision() + SPARE_REVISIONS)
                                 + " --mark-compacted --data-dir DIR"));

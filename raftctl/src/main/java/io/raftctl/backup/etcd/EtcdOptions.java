@@ -34,7 +34,7 @@ final class EtcdOptions {
     private final Option<String> endpoints =
             redefined.text("--endpoints HOST:PORT,...", "etcd's client addresses or URLs");
     private final Option<Path> ca =
-            redefined.path("--cacert FILE", "etcd's CA; turns on TLS for etcd");
+            redefined.path("--cacert FILE", "etcd's CA certificate; turns on TLS for etcd");
     private final Option<Path> certificate =
             redefined.path("--cert FILE", "your certificate for etcd");
     private final Option<Path> key = redefined.path("--key FILE", "your private key for etcd");
@@ -75,7 +75,7 @@ final class EtcdOptions {
                     .withNext(Step.run(verb, "etcd", "--endpoints", "HOST:2379"));
         }
         if (ca.get() == null && (key.get() != null || Endpoint.mentionsHttps(endpoints.get()))) {
-            throw Failure.usage("a TLS connection to etcd needs etcd's CA")
+            throw Failure.usage("a TLS connection to etcd requires etcd's CA certificate")
                     .withNext("add --cacert FILE");
         }
         TlsFiles files = TlsFiles.of(null, ca.get(), certificate.get(), key.get());
@@ -97,7 +97,8 @@ final class EtcdOptions {
             return null;
         }
         if (user.get().contains(":")) {
-            throw Failure.usage("--user takes no password, because other users can see arguments")
+            throw Failure.usage("--user must not include a password, because other users"
+                            + " can see command lines")
                     .withNext("export ETCDCTL_PASSWORD=PASSWORD, and use --user NAME");
         }
         String password = environment.get("ETCDCTL_PASSWORD");

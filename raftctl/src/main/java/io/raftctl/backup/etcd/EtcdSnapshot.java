@@ -169,7 +169,7 @@ final class EtcdSnapshot implements KeySource {
     /** A file that etcd still writes to may look damaged, or valid with the wrong keys. */
     private void checkUnchanged() throws IOException {
         if (file.hasChanged()) {
-            throw new Failure(ErrorCode.FAILED, name + " changed while it was read")
+            throw new Failure(ErrorCode.FAILED, name + " changed while it was being read")
                     .withNext("stop etcd, or import from it with --endpoints");
         }
     }

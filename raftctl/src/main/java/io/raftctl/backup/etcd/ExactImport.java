@@ -80,7 +80,7 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
     private void confirm(KeyComparison comparison, AccountList replaced) {
         List<String> lost = new ArrayList<>();
         if (comparison.different.count() + comparison.onlyInTarget.count() > 0) {
-            lost.add("the keys of the last import");
+            lost.add("the keys from the previous import");
         }
         if (!EtcdAccounts.isEmpty(replaced)) {
             lost.add(EtcdAccounts.count(replaced));
@@ -105,7 +105,7 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
             return steps.commit(Request.newBuilder(), commit, cause -> unknown(cause, accounts));
         } catch (Failure e) {
             throw e.code() == ErrorCode.COMPARE_FAILED
-                    ? e.withNext("import into a new cluster, or add --merge to merge")
+                    ? e.withNext("import into a new cluster, or add --merge to merge the data")
                     : e;
         }
     }
@@ -143,8 +143,8 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
         return accounts != null && accounts.getEnabled()
                 ? failure.withNext(
                         again,
-                        Step.note("if the import took effect, raftd now needs the login of etcd's"
-                                + " user root:"
+                        Step.note("if the import took effect, you must now log in to"
+                                + " raftd as etcd's root user:"
                                 + " set RAFTCTL_USER and RAFTCTL_PASSWORD"))
                 : failure.withNext(again);
     }
@@ -158,7 +158,7 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
         if (accounts == null && !EtcdAccounts.isEmpty(source.accounts())) {
             notes.add("warning: the import leaves out etcd's "
                     + EtcdAccounts.count(source.accounts())
-                    + ", because only raftd has authentication on");
+                    + ", because authentication is on in raftd but off in etcd");
         } else if (accounts == null && !EtcdAccounts.isEmpty(present)) {
             notes.add("raftd keeps its " + EtcdAccounts.count(present));
         }

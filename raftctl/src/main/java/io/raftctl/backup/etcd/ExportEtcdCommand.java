@@ -25,7 +25,8 @@ final class ExportEtcdCommand extends Verb {
     @SuppressWarnings("UnusedVariable")
     private final Flag force = syntax.flag("--force", "no effect; see --insecure");
 
-    private final Flag dryRun = SharedOptions.dryRun(syntax, "only compare both sides");
+    private final Flag dryRun =
+            SharedOptions.dryRun(syntax, "compare raftd's data with etcd's, but export nothing");
 
     ExportEtcdCommand() {
         super(Effect.CHANGES_KEYS, """
@@ -62,7 +63,7 @@ final class ExportEtcdCommand extends Verb {
                 report.latest().checkComplete();
             }
         } catch (Failure e) {
-            throw e.checking("that --from names raftd's nodes");
+            throw e.checking("that --from lists raftd's nodes");
         }
     }
 }

@@ -54,15 +54,16 @@ record ExportReport(
     List<String> notes() {
         List<String> notes = new ArrayList<>();
         if (before.expired.count() > 0) {
-            notes.add("Left out " + before.expired + " whose lease has ended");
+            notes.add("Left out " + before.expired + " whose lease has expired or was revoked");
         }
         if (!compacted) {
-            notes.add("warning: etcd keeps its history, which has changes that raftd never had");
+            notes.add("warning: etcd keeps its history, which includes changes that were"
+                    + " never made in raftd");
             notes.add("  next: restart the clients that watch these keys");
         }
         if (unprotected) {
-            notes.add("warning: an export leaves out users and roles, and etcd has"
-                    + " authentication off");
+            notes.add("warning: users and roles are not exported, and etcd has"
+                    + " authentication disabled");
             notes.add("  next: add the users and roles with etcdctl, then: etcdctl auth enable");
         }
         if (dryRun) {

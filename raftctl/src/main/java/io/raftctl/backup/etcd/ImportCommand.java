@@ -13,7 +13,7 @@ public final class ImportCommand extends VerbGroup {
     public ImportCommand() {
         super("""
                 Copy the data of etcd
-                To import a file of 'raftctl kv export', use 'raftctl kv import'.
+                To import a file written by 'raftctl kv export', use 'raftctl kv import'.
                 $ raftctl import etcd --endpoints 127.0.0.1:2379
                 """);
     }

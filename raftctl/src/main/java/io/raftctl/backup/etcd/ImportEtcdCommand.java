@@ -43,9 +43,10 @@ final class ImportEtcdCommand extends Verb {
             syntax.flag("--merge", "always merge, and keep everything that exists only in raftd");
     private final Flag insecure = SharedOptions.insecure(syntax);
     private final Flag force = syntax.flag("--force", """
-            in a merge, also overwrite keys that are on another lease
+            in a merge, also overwrite keys that are attached to a different lease
             """);
-    private final Flag dryRun = SharedOptions.dryRun(syntax, "only compare both sides");
+    private final Flag dryRun =
+            SharedOptions.dryRun(syntax, "compare etcd's data with raftd's, but import nothing");
 
     ImportEtcdCommand() {
         super(Effect.CHANGES_KEYS, """
@@ -86,7 +87,7 @@ final class ImportEtcdCommand extends Verb {
                 report.checkComplete();
             }
         } catch (Failure e) {
-            throw e.checking("that --to names raftd's nodes");
+            throw e.checking("that --to lists raftd's nodes");
         }
     }
 
@@ -116,11 +117,11 @@ final class ImportEtcdCommand extends Verb {
     private ImportReport fromFile(Path path) {
         if (options.isGiven()) {
             throw Failure.usage("--file cannot be used with the options for a running etcd")
-                    .withNext("name raftd's nodes with --to, and its certificates with --tls");
+                    .withNext("specify raftd's nodes with --to, and its certificates with --tls");
         }
         if (InputFile.isStream(path) && globals().console().isTerminal("STDIN")) {
             throw Failure.usage("cannot read a backup from a terminal")
-                    .withNext("name a file, or pipe the backup into this command");
+                    .withNext("specify a file, or pipe the backup into this command");
         }
         InputFile input =
                 new InputFile(path, globals().console().in(), globals().progress());
@@ -163,7 +164,7 @@ final class ImportEtcdCommand extends Verb {
         }
         if (earlier.isFromAnotherEtcd()) {
             earlier.checkMerge("it may come from a different etcd cluster", START_AGAIN);
-            return merge(origin, target, "raftd holds an import from a different etcd cluster");
+            return merge(origin, target, "raftd contains an import from a different etcd cluster");
         }
         RestoreSteps steps =
                 RestoreSteps.ofImport(globals(), client, globals().timeout(EtcdOptions.TIMEOUT));

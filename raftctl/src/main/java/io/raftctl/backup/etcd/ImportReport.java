@@ -74,7 +74,7 @@ record ImportReport(
     List<String> notes() {
         List<String> notes = new ArrayList<>();
         if (comparison.expired.count() > 0) {
-            notes.add("Left out " + comparison.expired + " whose lease has ended");
+            notes.add("Left out " + comparison.expired + " whose lease has expired or was revoked");
         }
         if (comparison.leftAlone.count() > 0) {
             notes.add((dryRun ? "Would leave" : "Left") + " alone " + comparison.leftAlone
@@ -96,7 +96,7 @@ record ImportReport(
         if (comparison.leftAlone.count() > 0) {
             throw new Failure(
                             ErrorCode.PARTLY_DONE,
-                            "the copy was made, but lacks etcd's " + comparison.leftAlone)
+                            "the copy was made, but is missing etcd's " + comparison.leftAlone)
                     .withNext("if raftd's copies come from an earlier merge, add --force");
         }
     }

@@ -120,7 +120,7 @@ final class ImportTarget implements AutoCloseable {
         if (item.getKey().size() > Command.MAX_KEY_BYTES) {
             throw new Failure(
                             ErrorCode.TOO_LARGE,
-                            "the key " + KeyTally.quote(item.getKey()) + " has "
+                            "the key " + KeyTally.quote(item.getKey()) + " is too long: "
                                     + item.getKey().size() + " bytes; the limit is "
                                     + Command.MAX_KEY_BYTES)
                     .withNext("delete the key in etcd, or leave it out with --prefix");
@@ -129,8 +129,8 @@ final class ImportTarget implements AutoCloseable {
         if (item.getKey().size() + item.getValue().size() > limit) {
             throw new Failure(
                             ErrorCode.TOO_LARGE,
-                            "the key " + KeyTally.quote(item.getKey()) + " and its value are"
-                                    + " larger than " + Phrases.size(limit))
+                            "the key " + KeyTally.quote(item.getKey())
+                                    + " and its value exceed the limit of " + Phrases.size(limit))
                     .withNext("restart the nodes with a larger --max-request");
         }
     }
@@ -165,7 +165,7 @@ final class ImportTarget implements AutoCloseable {
         Outcome outcome = Store.of(client).attempt(WideTxn.of(puts));
         if (outcome.code() == ErrorCode.TOO_LARGE) {
             throw Failure.of(outcome)
-                    .withMessage("raftd refuses the write at the key " + key(puts.getFirst())
+                    .withMessage("raftd rejected the write of the key " + key(puts.getFirst())
                             + " as too large")
                     .withNext("restart the nodes with a larger --max-request");
         }

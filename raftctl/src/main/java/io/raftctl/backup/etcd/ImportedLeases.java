@@ -70,7 +70,9 @@ final class ImportedLeases implements AutoCloseable {
                 .anyMatch(existing -> existing.getTtlMs() != lease.ttlMs)) {
             String name = Long.toHexString(lease.id);
             throw new Failure(ErrorCode.REFUSED, "raftd has a different lease with the id " + name)
-                    .withNext("end the lease on one side: etcdctl lease revoke " + name);
+                    .withNext(
+                            "revoke the lease in either cluster, for example: etcdctl lease revoke "
+                                    + name);
         }
         leases.put(lease.id, lease);
     }

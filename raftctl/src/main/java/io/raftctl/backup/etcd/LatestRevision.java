@@ -23,10 +23,12 @@ record LatestRevision(@Nullable Long revision, @Nullable Advice doubt) {
             return new LatestRevision(
                     file.revision(),
                     Advice.of(
-                            "the file is not a backup, and lacks the last writes unless etcd"
+                            "the file is not a backup, and may be missing the latest"
+                                    + " writes unless etcd"
                                     + " stopped cleanly",
                             "for a complete copy, start etcd on its data directory, and import with"
-                                    + " --endpoints, or from a file of 'etcdctl snapshot save'"));
+                                    + " --endpoints, or from a file written by 'etcdctl"
+                                    + " snapshot save'"));
         }
         return of(etcd, copied, "etcd", "import");
     }
@@ -55,7 +57,8 @@ record LatestRevision(@Nullable Long revision, @Nullable Advice doubt) {
                     Advice.of(
                             store + " may have changed since revision " + copied.revision() + ": "
                                     + e.problem(),
-                            verb + " again while " + store + " runs without its clients"));
+                            verb + " again while " + store
+                                    + " is running and its clients are stopped"));
         }
     }
 

@@ -116,7 +116,7 @@ record MergingImport(
         if (!insecure && source.isProtected() && !target.isProtected()) {
             throw new Failure(
                             ErrorCode.REFUSED,
-                            "etcd requires passwords, but raftd has authentication off")
+                            "etcd requires passwords, but raftd has authentication disabled")
                     .unchanged()
                     .withDetails(List.of("the import must merge, because " + reason
                             + ", and a merge leaves out the users"))
@@ -131,7 +131,7 @@ record MergingImport(
             return List.of();
         }
         return List.of(
-                "warning: a merge leaves out etcd's users and roles, so "
+                "warning: a merge does not copy etcd's users and roles, so "
                         + (target.isProtected()
                                 ? "only raftd's own rules protect the keys"
                                 : "the keys are open to every client of raftd"),

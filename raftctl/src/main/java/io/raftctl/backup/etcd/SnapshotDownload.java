@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 record SnapshotDownload(Globals globals, Path scratch, FileChannel file) {
     static final String NAME = "etcd's snapshot";
 
-    private static final String NOT_ETCD = "the source has no snapshot in etcd's format";
+    private static final String NOT_ETCD =
+            "the source does not provide a snapshot in etcd's format";
 
     /** Returns null once the file is complete, or else why etcd gives no snapshot. */
     @Nullable

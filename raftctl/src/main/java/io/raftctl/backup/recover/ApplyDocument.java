@@ -35,7 +35,7 @@ record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) imple
         List<String> lines = new ArrayList<>();
         lines.add(recovery.node()
                 + (createsCluster()
-                        ? " starts a new cluster alone, with its log up to index "
+                        ? " becomes the only member of a new cluster, with its log up to index "
                                 + chosen.lastIndex()
                         : " needs an empty directory to join the new cluster of " + chosen.id()));
         lines.add("Its old data moves to " + recovery.backup() + "; nothing is deleted");

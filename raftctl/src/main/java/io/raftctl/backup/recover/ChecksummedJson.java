@@ -79,7 +79,7 @@ final class ChecksummedJson {
             }
             return decoder.apply(fields);
         } catch (IllegalArgumentException e) {
-            throw Failure.usage(file.name() + " was written by another version of raftctl")
+            throw Failure.usage(file.name() + " was written by a different version of raftctl")
                     .withDetails(List.of(String.valueOf(e.getMessage())))
                     .withNext("use the same version of raftctl on all hosts");
         }
@@ -98,7 +98,7 @@ final class ChecksummedJson {
         } catch (InvalidInputException e) {
             throw damaged(kind, file, String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
-            throw damaged(kind, file, "it is not one complete JSON object");
+            throw damaged(kind, file, "it is not a single, complete JSON object");
         }
     }
 

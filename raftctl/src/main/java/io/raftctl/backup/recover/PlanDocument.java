@@ -87,10 +87,10 @@ record PlanDocument(RecoveryPlan plan, String cluster, Path file) implements Doc
             reasons.add(
                     withoutChosen
                             ? Phrases.and(missing) + " acknowledged without " + chosen
-                            : chosen + " may lack entries that it once acknowledged");
+                            : chosen + " may be missing entries that it once acknowledged");
         }
         for (Survivor ahead : plan.ahead()) {
-            reasons.add(ahead.node() + " reaches index " + ahead.lastIndex() + " in term "
+            reasons.add(ahead.node() + " has entries up to index " + ahead.lastIndex() + " in term "
                     + ahead.lastTerm() + ", but is not a member");
         }
         reasons.addAll(plan.chosen().damage());

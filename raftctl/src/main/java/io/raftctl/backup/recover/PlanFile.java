@@ -104,7 +104,7 @@ record PlanFile(
         return survivors.stream()
                 .filter(this::chooses)
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("it chooses no survivor"));
+                .orElseThrow(() -> new IllegalArgumentException("it does not specify a survivor"));
     }
 
     boolean chooses(SurveyedNode survivor) {

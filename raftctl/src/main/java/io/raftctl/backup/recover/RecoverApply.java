@@ -116,7 +116,7 @@ final class RecoverApply implements AutoCloseable {
             if (plan.chooses(survivor(movedIdentity()))) {
                 throw new DirectoryException(
                         ErrorCode.NOT_FOUND,
-                        dataDir + " has no node; its old data is in " + backup(),
+                        dataDir + " contains no node; its old data is in " + backup(),
                         "move the old data back, then run this command again");
             }
         } else if (identity != null && isApplied(identity)) {
@@ -141,9 +141,10 @@ final class RecoverApply implements AutoCloseable {
         if (needed > files.freeBytes()) {
             throw new DirectoryException(
                     ErrorCode.REFUSED,
-                    dataDir + " has no space for " + Phrases.size(needed)
+                    dataDir + " does not have enough space for " + Phrases.size(needed)
                             + " of old data from other disks",
-                    "free that much, or copy it to a larger disk with cp -aL, and use the copy");
+                    "free that much space, or copy the directory to a larger disk with"
+                            + " cp -aL, and use the copy");
         }
     }
 
@@ -174,7 +175,7 @@ final class RecoverApply implements AutoCloseable {
                     dataDir + " is not in the plan",
                     List.of("it belongs to " + new ReplicaId(node, identity.disk())
                             + (identity.cluster() == null ? "" : " of cluster " + cluster)),
-                    "check --data-dir, or survey this node too and plan again");
+                    "check --data-dir, or survey this node too and create a new plan");
         }
         return survivor;
     }
@@ -204,13 +205,13 @@ final class RecoverApply implements AutoCloseable {
                             "its log ended at "
                                     + describe(survivor.lastIndex(), survivor.lastTerm()),
                             "now it ends at " + describe(index, term)),
-                    "survey and plan again");
+                    "repeat the survey, and create a new plan");
         }
         if (plan.chooses(survivor) && !survivor.damaged() && !found.damage().isEmpty()) {
             throw new DamageException(
                     dataDir + " was damaged after the survey",
                     List.of(found.damage().getFirst().toString()),
-                    "survey and plan again");
+                    "repeat the survey, and create a new plan");
         }
         return found;
     }
@@ -270,7 +271,7 @@ final class RecoverApply implements AutoCloseable {
     private DirectoryException stopped(String cause) {
         return new DirectoryException(
                 ErrorCode.FAILED,
-                "the recovery of " + dataDir + " stopped; no old data is lost",
+                "the recovery of " + dataDir + " did not finish; no old data was lost",
                 List.of(cause),
                 "fix the cause, and run this command again");
     }
@@ -307,7 +308,7 @@ final class RecoverApply implements AutoCloseable {
             throw new DamageException(
                     "cannot replay the log in " + dataDir,
                     List.of(String.valueOf(e.getMessage())),
-                    List.of(Step.of("plan again without this node, or use")
+                    List.of(Step.of("create a new plan without this node, or use")
                             .command("snapshot", "restore", "FILE")));
         }
     }

@@ -16,8 +16,9 @@ import java.nio.file.Path;
  * survived a loss of quorum.
  */
 final class RecoverApplyCommand extends Verb {
-    private final Value<Path> file =
-            syntax.path("PLAN", "file from 'recover plan', or - for stdin").required();
+    private final Value<Path> file = syntax.path(
+                    "PLAN", "file written by 'recover plan', or - for stdin")
+            .required();
     private final Value<Path> directory = SharedOptions.dataDirectory(
                     syntax, "the data directory of a survivor")
             .required();

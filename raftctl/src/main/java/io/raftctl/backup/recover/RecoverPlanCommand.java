@@ -96,7 +96,7 @@ final class RecoverPlanCommand extends Verb {
             throw Failure.usage("--plan is missing").withNext("add --plan rescue.plan");
         }
         if (named.size() > 1) {
-            throw Failure.usage("more than one plan file is named: " + Phrases.and(named))
+            throw Failure.usage("more than one plan file was specified: " + Phrases.and(named))
                     .withNext("pass one --plan; use -o only for table, wide, json or jsonl");
         }
         return named.getFirst();

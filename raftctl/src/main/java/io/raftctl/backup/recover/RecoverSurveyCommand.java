@@ -41,7 +41,7 @@ final class RecoverSurveyCommand extends Verb {
                             ErrorCode.CORRUPT,
                             survivor.node() + " is damaged; the survey covers its intact part")
                     .withDetails(survivor.damage())
-                    .withNext("pass this survey to raftctl recover plan, with any others");
+                    .withNext("pass this survey to raftctl recover plan, along with any others");
         }
     }
 }

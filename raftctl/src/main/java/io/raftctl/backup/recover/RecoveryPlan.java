@@ -106,7 +106,7 @@ record RecoveryPlan(
                                 "HOST:PORT"),
                         Step.note("FILE is a backup,"
                                 + " or an intact file from a node's snapshots directory"),
-                        Step.note("to make one from a stopped node:")
+                        Step.note("to make a backup from a stopped node:")
                                 .command("snapshot", "save", "FILE", "--data-dir", "DIR"));
     }
 
@@ -248,7 +248,7 @@ record RecoveryPlan(
             var _ = UUID.fromString(parent);
             return UUID.randomUUID().toString();
         } catch (IllegalArgumentException e) {
-            throw Failure.usage("the survey of " + chosen().node() + " has the invalid clusterId '"
+            throw Failure.usage("the survey of " + chosen().node() + " has an invalid clusterId: '"
                             + parent + "'")
                     .withNext(Step.run("recover", "survey", "--help"));
         }

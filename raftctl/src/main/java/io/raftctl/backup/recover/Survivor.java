@@ -138,7 +138,7 @@ record Survivor(
             throw new DirectoryException(
                     ErrorCode.NOT_FOUND,
                     directory + " has no data: " + identity.node() + " never joined a cluster",
-                    "survey the other nodes, and plan without this one");
+                    "survey the other nodes, and create the plan without this one");
         }
         return of(OfflineReplica.read(StartPreview.withMostData(files)), directory.toRealPath());
     }

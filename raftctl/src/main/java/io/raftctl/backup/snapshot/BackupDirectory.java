@@ -73,9 +73,9 @@ final class BackupDirectory {
         } catch (IOException e) {
             throw new Failure(
                             ErrorCode.FAILED,
-                            "cannot keep backups in " + directory + ": "
+                            "cannot store backups in " + directory + ": "
                                     + FileProblem.reason(directory, e))
-                    .withNext("name a directory that you can write to");
+                    .withNext("choose a directory that you can write to");
         }
         return fileAt(now);
     }

@@ -83,7 +83,8 @@ final class CheckedLeader {
         String doubt = doubt(view);
         return doubt == null
                 ? null
-                : "The data of the leader " + name + doubt + ", so it may be the wrong one.";
+                : "The data of the leader " + name + doubt
+                        + ", so the leader's copy may be the wrong one.";
     }
 
     private ClusterView awaitLeader() {

@@ -78,7 +78,9 @@ final class CurrentBackup {
      */
     private Contents save(RemoteSnapshots snapshots, long minIndex, @Nullable Path target) {
         if (minIndex == 0) {
-            throw new Failure(ErrorCode.NOT_FOUND, snapshots.node() + " has applied no entry")
+            throw new Failure(
+                            ErrorCode.NOT_FOUND,
+                            snapshots.node() + " has not applied any entries yet")
                     .withNext(RemoteSnapshots.ANOTHER_NODE);
         }
         snapshots.awaitApplied(minIndex);
@@ -88,7 +90,7 @@ final class CurrentBackup {
                 throw new Failure(
                                 ErrorCode.FAILED,
                                 snapshots.name() + " ends at index " + taken.getIndex()
-                                        + ", but must reach index " + minIndex)
+                                        + ", but must include index " + minIndex)
                         .withNext(RemoteSnapshots.ANOTHER_NODE);
             }
             if (target == null) {

@@ -44,7 +44,7 @@ final class FileConfirmation {
                             ErrorCode.REFUSED,
                             file.name() + " is from cluster " + file.clusterId() + ", not " + own)
                     .withNext(
-                            Step.note("for a file of this cluster:")
+                            Step.note("to create a backup of this cluster:")
                                     .command("snapshot", "save", "FILE"),
                             SnapshotInstallCommand.restore(file.argument()));
         }
@@ -94,7 +94,7 @@ final class FileConfirmation {
                                     + " is older than 2.1.0")
                     .withNext(
                             Step.of("upgrade " + asked.name()),
-                            Step.note("or let an upgraded node lead:")
+                            Step.note("or transfer leadership to an upgraded node:")
                                     .command("leader", "transfer", "ID"));
         }
         if (answer.code() == ErrorCode.REFUSED) {

@@ -63,7 +63,7 @@ record FileInstall(
         }
         if (waiting.size() > 1) {
             throw Failure.usage("several nodes are waiting to join as " + name)
-                    .withNext("name the right one by its address: "
+                    .withNext("specify the right one by its address: "
                             + Phrases.or(
                                     waiting.stream().map(JoinerView::address).toList()));
         }
@@ -121,9 +121,9 @@ record FileInstall(
 
     private void printPlan(String node, @Nullable String leader, boolean needed) {
         SnapshotInfo info = file.info();
-        String line =
-                node + " gets " + file.name() + " (" + Phrases.size(info.getBytes()) + "), and "
-                        + leader + " sends it only the log after index " + info.getIndex() + ".";
+        String line = node + " will receive " + file.name() + " (" + Phrases.size(info.getBytes())
+                + "), and " + leader + " will send it only the log after index " + info.getIndex()
+                + ".";
         globals.output()
                 .print(SnapshotInstallCommand.plan(
                         List.of(needed ? line : "unchanged"), node, needed, leader, null));

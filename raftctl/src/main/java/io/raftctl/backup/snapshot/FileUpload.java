@@ -117,7 +117,8 @@ final class FileUpload {
         Failure failure = Failure.of(answer);
         return answer.code() == ErrorCode.BUSY
                 ? failure.withDetails(List.of(target.name
-                        + " accepts no password while it is behind, so use an admin's certificate"))
+                        + " cannot check passwords while it is behind,"
+                        + " so use an admin's certificate"))
                 : failure;
     }
 
@@ -134,7 +135,7 @@ final class FileUpload {
         }
         String lack = status.getBytes() < size
                 ? " has stopped accepting the upload"
-                : " has the file, but no leader has confirmed it to that node";
+                : " has received the file, but no leader has confirmed the file yet";
         job.check(new Failure(ErrorCode.WAIT_TIMED_OUT, target.name + lack));
     }
 

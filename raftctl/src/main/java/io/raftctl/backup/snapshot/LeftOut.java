@@ -29,8 +29,9 @@ record LeftOut(String node, long index, long entries) {
         if (entries > 0) {
             throw new Failure(
                             ErrorCode.PARTLY_DONE,
-                            "the backup is saved, but may lack acknowledged writes")
-                    .withNext("keep it; if the node with the newest log still has its files, stop"
+                            "the backup is saved, but may be missing acknowledged writes")
+                    .withNext("keep the backup; if the node with the newest log still has"
+                            + " its files, stop"
                             + " it and save again with --data-dir DIR");
         }
     }

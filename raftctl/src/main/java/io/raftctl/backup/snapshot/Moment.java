@@ -31,7 +31,7 @@ final class Moment {
                 save the keys as they were just before this entry of 'raftctl log show'
                 """);
         atText = syntax.text("--at TIME", """
-                save the keys as they were at this time of the leader's clock, such as 10:41 (UTC),
+                save the keys as they were at this time, by the leader's clock, such as 10:41 (UTC),
                 19:41+09:00, -15m or 2026-01-31T12:00:00Z
                 """);
     }
@@ -82,8 +82,8 @@ final class Moment {
         if (before.get() != null && before.get() - 1 > lastIndex) {
             throw new Failure(
                             ErrorCode.NOT_FOUND,
-                            node + " knows of committed entries only up to index " + lastIndex
-                                    + ", not " + (before.get() - 1))
+                            node + " has a commit index of only " + lastIndex + ", which is below "
+                                    + (before.get() - 1))
                     .withNext(Step.of("check the index with:")
                             .command("log", "show", "--last", "10"));
         }
@@ -109,15 +109,15 @@ final class Moment {
     private Failure ambiguous(SortedSet<Long> places, long lastIndex, LogTimes times) {
         List<String> readings = places.stream()
                 .limit(MAX_READINGS)
-                .map(index -> "one match is --before " + index + ", "
+                .map(index -> "one possibility is --before " + index + ", "
                         + (index > lastIndex
                                 ? "the end of the log"
-                                : "an entry of " + clock(times.timeMs(index))))
+                                : "an entry written at " + clock(times.timeMs(index))))
                 .toList();
         return new Failure(
                         ErrorCode.REFUSED,
-                        "the leader's clock was changed, so " + clock(atMs) + " has "
-                                + places.size() + " matches in the log")
+                        "the leader's clock was changed, so " + clock(atMs) + " matches "
+                                + places.size() + " places in the log")
                 .withDetails(readings)
                 .withNext(
                         Step.of("find the mistake with:")

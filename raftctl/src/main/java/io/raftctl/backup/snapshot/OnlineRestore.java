@@ -100,7 +100,8 @@ final class OnlineRestore {
             }
             globals.confirmation()
                     .ask(
-                            "Replace all keys of the cluster? Every later change is lost.",
+                            "Replace all keys of the cluster? Changes since the backup"
+                                    + " will be lost.",
                             plan.consequences().toArray(String[]::new));
             RestoreDocument done = restore(client, plan, lineage.newRestoreId(source.contents()));
             done.pass().leftOut().forEach(globals::warn);
@@ -118,7 +119,8 @@ final class OnlineRestore {
                                     + " is too large to restore into a running cluster")
                     .withDetails(List.of("its keys and values need " + Phrases.size(bytes)
                             + "; the limit is " + Phrases.size(RestoreStep.MAX_BYTES)))
-                    .withNext("create a new cluster from it with --data-dir, --id and --listen");
+                    .withNext("create a new cluster from the file with --data-dir, --id"
+                            + " and --listen");
         }
     }
 

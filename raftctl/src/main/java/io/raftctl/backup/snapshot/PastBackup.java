@@ -52,7 +52,7 @@ record PastBackup(
                 throw Failure.of(damage)
                         .withNext(
                                 "save from another node",
-                                "or, for the intact part only, add --before "
+                                "or, to save only the intact part, add --before "
                                         + (retained.getLastIndex() + 1));
             }
             moment.setNow(globals, System.currentTimeMillis());
@@ -60,7 +60,7 @@ record PastBackup(
                     source.node(), retained, retained.getLastIndex(), () -> times(source));
             save(() -> PastState.replay(globals, source, source.cluster(), index));
             if (index == retained.getLastIndex() && damage != null) {
-                globals.warn(damage.getMessage() + "; the backup has only the intact part");
+                globals.warn(damage.getMessage() + "; the backup contains only the intact part");
             }
         }
     }

@@ -74,7 +74,7 @@ final class PrefixRestore {
         StateSpace space = StateSpace.of(Store.of(client));
         space.check(plan.growth());
         ChangePlan change = new ChangePlan(
-                "Restore the keys" + scope() + "? Their later changes are lost.",
+                "Restore the keys" + scope() + "? Later changes to them will be lost.",
                 consequences(plan));
         if (!change.confirmOrPrint(globals, dryRun, json -> json(json, plan, true))) {
             space.report(globals, plan.growth());

@@ -57,7 +57,7 @@ record RestoreGuard(String file, Contents backup, boolean force, boolean insecur
             reasons.add(file + " is from another cluster, " + shortId(backup.clusterId())
                     + ", and would " + harm + " of cluster "
                     + shortId(String.valueOf(client.cluster())));
-            next.add(Step.note("check that this is the cluster and the backup that you mean"));
+            next.add(Step.note("check that this is the cluster and the backup that you intended"));
             next.add(Step.note("to restore anyway, add --force"));
         }
         if (accounts.unprotected() && !insecure) {

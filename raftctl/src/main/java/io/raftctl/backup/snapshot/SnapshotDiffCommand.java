@@ -31,7 +31,7 @@ final class SnapshotDiffCommand extends Verb {
             snapshot file, DIR/ for the newest backup there, or - for stdin
             """).required();
     private final Option<Path> second =
-            syntax.path("B", "another backup, given like A (default: the cluster)");
+            syntax.path("B", "another backup, in the same form as A (default: the cluster)");
     private final Value<String> prefix = syntax.text(
                     "--prefix PREFIX", "compare only the keys with this prefix")
             .narrowing()
@@ -82,13 +82,13 @@ final class SnapshotDiffCommand extends Verb {
     protected void run() {
         if (InputFile.isStream(first.get()) && first.get().equals(second.get())) {
             throw Failure.usage("A and B cannot both be read from stdin")
-                    .withNext("name a file for one of them");
+                    .withNext("specify a file for one of them");
         }
         if (second.get() != null
                 && !InputFile.isStream(second.get())
                 && Files.notExists(second.get())) {
             throw new Failure(ErrorCode.NOT_FOUND, second.get() + " does not exist")
-                    .withNext("check the name of the file; a prefix of keys needs --prefix");
+                    .withNext("check the file name; to filter by key prefix, use --prefix");
         }
         Listing<Difference> listing = globals().output().listing(Difference.SHAPE);
         KeyDiff diff = new KeyDiff(listing);
@@ -138,12 +138,13 @@ final class SnapshotDiffCommand extends Verb {
         globals().say("  " + diff.summary());
         if (!before.clusterId.equals(after.clusterId)) {
             globals()
-                    .say("The two are from different clusters: " + before.clusterId.substring(0, 8)
-                            + " and " + after.clusterId.substring(0, 8));
+                    .say("The two sets of keys are from different clusters: "
+                            + before.clusterId.substring(0, 8) + " and "
+                            + after.clusterId.substring(0, 8));
         }
         if (diff.isEmpty() && !prefix.get().isEmpty()) {
             globals()
-                    .say("Neither has a key with the prefix '" + prefix.get() + "'"
+                    .say("Neither side has a key with the prefix '" + prefix.get() + "'"
                             + (prefix.get().contains("*")
                                     ? "; in a prefix, * is not a wildcard"
                                     : ""));

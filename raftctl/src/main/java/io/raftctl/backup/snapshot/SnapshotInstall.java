@@ -119,18 +119,19 @@ final class SnapshotInstall {
             sent = send(request());
         }
         ifInterrupted(
-                "the leader continues to send the snapshot to " + member.name(),
+                "the leader is still sending the snapshot to " + member.name(),
                 Step.run("wait", "caught-up=" + member.name()));
         return sent;
     }
 
     private void takeFirst(Status leader) {
         ifInterrupted(
-                leader.getNode() + " is still taking its snapshot, but no transfer has begun",
+                leader.getNode() + " is still taking its snapshot, so the transfer has not started",
                 GeneralSteps.RUN_AGAIN);
         if (!globals.format().isJson()) {
 
-            globals.say("The leader " + leader.getNode() + " has no snapshot yet, so it takes one");
+            globals.say(
+                    "The leader " + leader.getNode() + " has no snapshot yet, so it is taking one");
         }
         new RemoteSnapshots(probe, leader.getNode(), job).take(leader.getAppliedIndex());
     }
@@ -144,13 +145,13 @@ final class SnapshotInstall {
     /** Waits until the member has replaced its state with a new snapshot of the leader. */
     Result force(CheckedLeader leader) {
         ifInterrupted(
-                "the leader stops the transfer within 10 s, unless " + member.name()
+                "the leader will stop the transfer within 10 s, unless " + member.name()
                         + " needs it to catch up",
                 Step.note("to make sure that its state is replaced:")
                         .command("snapshot", "install", member.name(), "--force"));
         SnapshotSent sent = demand(leader, 0);
         globals.invocation().changed();
-        globals.progress().show(0, 1, "the leader takes a snapshot");
+        globals.progress().show(0, 1, "the leader is taking a snapshot");
         while (!sent.hasSnapshot()) {
             watch(sent.getBarrier());
             sent = demand(leader, sent.getBarrier());

@@ -43,7 +43,7 @@ final class SnapshotInstallCommand extends Verb {
             take the snapshot from this file, DIR/ for the newest backup there, or - for stdin
             """);
     private final Flag force =
-            syntax.flag("--force", "install a snapshot even if the node needs none");
+            syntax.flag("--force", "install a snapshot even if the node does not need one");
     private final Flag dryRun = SharedOptions.dryRun(syntax);
     private final Value<Duration> stallTimeout = SharedOptions.transferStall(syntax);
 
@@ -145,14 +145,15 @@ final class SnapshotInstallCommand extends Verb {
         List<String> lines = new ArrayList<>(
                 force.isSet()
                         ? List.of(
-                                leader.name() + " takes a snapshot, and " + node
-                                        + " replaces its state with it.",
-                                "The clients of " + node + " wait until it has arrived.")
+                                leader.name() + " will take a snapshot, and " + node
+                                        + " will replace its state with it.",
+                                "The clients of " + node
+                                        + " will wait until the snapshot has arrived.")
                         : List.of(
                                 sends
-                                        ? leader.name() + " sends its newest snapshot, because "
+                                        ? leader.name() + " will send its newest snapshot, because "
                                                 + node
-                                                + " lacks some of the entries that it covers."
+                                                + " is missing some of the entries that it covers."
                                         : "unchanged"));
         if (force.isSet() && doubt != null) {
             lines.add(doubt);
@@ -192,7 +193,7 @@ final class SnapshotInstallCommand extends Verb {
     private Failure notABackup() {
         return new Failure(
                         ErrorCode.NOT_FOUND,
-                        "'" + name.get() + "' is a file, but 'snapshot install' takes a member")
+                        "'" + name.get() + "' is a file, but 'snapshot install' expects a member")
                 .withNext(installOnOne(name.get()), restore(name.get()));
     }
 

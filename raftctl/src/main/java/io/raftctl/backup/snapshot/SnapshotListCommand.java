@@ -136,7 +136,7 @@ final class SnapshotListCommand extends Verb {
     private void sayIfNone(List<Row> rows, @Nullable String id, @Nullable SnapshotInfo earliest) {
         if (rows.isEmpty() && earliest != null) {
             globals()
-                    .say(id + " has no snapshot yet; its log reaches back to "
+                    .say(id + " has no snapshot yet; its log goes back to "
                             + Moment.clock(earliest.getWallTimeMs()));
         }
     }

@@ -38,11 +38,11 @@ final class SnapshotRestoreCommand extends Verb {
     private final Option<String> listen =
             syntax.text("--listen HOST:PORT", "with --data-dir: address of the only voter");
     private final Option<Path> config = SharedOptions.config(syntax, """
-            a node's configuration, which names the cluster; with --data-dir, it gives --id and
+            a node's configuration, which identifies the cluster; with --data-dir, it sets --id and
             --listen
             """);
     private final Option<Long> bump = syntax.number(
-            "--bump-revision N", "skip at least this many revisions after the file's");
+            "--bump-revision N", "raise the revision at least this far above the file's");
     private final Flag force = syntax.flag("--force", """
             replace keys even if the file is from another cluster
             """);
@@ -100,9 +100,10 @@ final class SnapshotRestoreCommand extends Verb {
         }
         if (bump.get() != null
                 && (bump.get() < StartRevision.MARGIN || bump.get() >= StartRevision.LIMIT)) {
-            throw Failure.usage("--bump-revision " + bump.get() + " is not between "
-                            + StartRevision.MARGIN + " and 2^53")
-                    .withNext("omit it; the revision then comes from the clock");
+            throw Failure.usage("--bump-revision " + bump.get()
+                            + " is out of range: it must be between " + StartRevision.MARGIN
+                            + " and 2^53")
+                    .withNext("omit --bump-revision to derive the revision from the clock");
         }
         if (config.get() != null) {
             applyConfig(config.get());
@@ -110,7 +111,7 @@ final class SnapshotRestoreCommand extends Verb {
         if (directory.get() != null) {
             if (id.get() == null || listen.get() == null) {
                 throw Failure.usage("--data-dir needs --id and --listen")
-                        .withNext("name the first node, such as --id n1 --listen 10.0.0.1:7001");
+                        .withNext("specify the first node, such as --id n1 --listen 10.0.0.1:7001");
             }
             file.resolveDirectory(globals());
             OfflineRestore.run(

@@ -54,7 +54,7 @@ final class SnapshotSaveCommand extends Verb {
     private final Option<Long> keep =
             syntax.number("--keep N", "keep only the newest N good backups in the directory");
     private final Flag compressFlag =
-            syntax.flag("--compress", "write gzip, as for a FILE that ends in .gz");
+            syntax.flag("--compress", "compress with gzip (automatic if FILE ends in .gz)");
     private final Option<Path> config = SharedOptions.config(syntax, """
             read addresses, certificate and backup settings from a node's configuration
             """);
@@ -63,14 +63,14 @@ final class SnapshotSaveCommand extends Verb {
             node if one fails or stalls)
             """);
     private final Flag stale = syntax.flag("--stale", """
-            do not ask a quorum; the file lacks the writes that only other nodes have
+            do not wait for a quorum; the file will miss writes that only other nodes have
             """);
     private final Option<Path> dataDirectory = SharedOptions.dataDirectory(syntax, """
             save the whole log of the stopped node with this data directory
             """);
     private final Moment moment = new Moment(syntax);
     private final Flag overwrite = syntax.flag("--overwrite", """
-            replace FILE if it exists, but keep another cluster's as FILE.ID
+            replace FILE if it exists, but keep a backup of another cluster as FILE.ID
             """);
     private final Flag dryRun = SharedOptions.dryRun(syntax, """
             with DIR/: show which old backups would be deleted, and save nothing
@@ -142,7 +142,8 @@ final class SnapshotSaveCommand extends Verb {
                 || !toDirectory && destination.get().toString().endsWith(Gzip.ENDING);
         if (keep.get() != null) {
             if (keep.get() < 1) {
-                throw Failure.usage("--keep " + keep.get() + " would keep no backup")
+                throw Failure.usage("--keep " + keep.get()
+                                + " is invalid: at least one backup must be kept")
                         .withNext("--keep 7");
             }
             if (!toDirectory) {
@@ -152,8 +153,8 @@ final class SnapshotSaveCommand extends Verb {
             }
         }
         if (toDirectory && (stale.isSet() || dataDirectory.get() != null || moment.isPast())) {
-            throw Failure.usage("only an up-to-date backup can go into a directory")
-                    .withNext("name a file, such as backup.snap");
+            throw Failure.usage("only an up-to-date backup can be saved to a directory")
+                    .withNext("specify a file, such as backup.snap");
         }
         if (dryRun.isSet() && !toDirectory) {
             throw Failure.usage(
@@ -256,7 +257,7 @@ final class SnapshotSaveCommand extends Verb {
             if (!noQuorum) {
                 throw e;
             }
-            throw e.then(Step.note("to save what one node has, name a file and add --stale"));
+            throw e.then(Step.note("to save one node's data, specify a file and add --stale"));
         }
     }
 

@@ -54,7 +54,7 @@ final class SnapshotTakeCommand extends Verb {
     protected void run() {
         String typed = node.typed();
         if (typed != null && (typed.endsWith(".snap") || typed.contains("/"))) {
-            throw Failure.usage("'" + typed + "' names a file, but 'snapshot take' takes a node")
+            throw Failure.usage("'" + typed + "' is a file, but 'snapshot take' expects a node")
                     .withNext(Step.note("to write a backup:").command("snapshot", "save", typed));
         }
         String name = node.name();
@@ -116,7 +116,7 @@ final class SnapshotTakeCommand extends Verb {
     private void end(Listing<TakenSnapshot> listing) {
         listing.end(json -> json.change(false, anyNew));
         globals()
-                .hint(Step.note("A node replaces its file with its next snapshot."
+                .hint(Step.note("A node replaces this file when it takes its next snapshot."
                                 + " To keep a copy:")
                         .command("snapshot", "save", "backup.snap"));
     }

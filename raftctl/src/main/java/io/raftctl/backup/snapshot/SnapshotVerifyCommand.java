@@ -33,7 +33,7 @@ final class SnapshotVerifyCommand extends Verb {
         if (directory != null) {
             if (SavedBackup.files(directory).isEmpty()) {
                 throw new Failure(ErrorCode.NOT_FOUND, directory + " has no backup")
-                        .withNext("name a backup file, or a directory with .snap files");
+                        .withNext("specify a backup file, or a directory with .snap files");
             }
             SnapshotListCommand.listBackups(globals(), directory);
             return;

@@ -68,7 +68,7 @@ public final class ContextFile {
 
     private ClusterContext context(String name, TomlValue table) {
         if (!isName(name)) {
-            throw table.invalid("cannot be the name of a context", NAME_RULE);
+            throw table.invalid("is not a valid context name", NAME_RULE);
         }
         table.allowOnly(KEYS);
         TomlValue endpoints = table.get("endpoints");
@@ -243,7 +243,7 @@ public final class ContextFile {
     private static String table(String name, Map<String, Object> settings) {
         if (!isName(name)) {
             throw new InvalidInputException(
-                    "'" + name + "' cannot be the name of a context", NAME_RULE);
+                    "'" + name + "' is not a valid context name", NAME_RULE);
         }
         StringBuilder table = new StringBuilder(
                 "[contexts." + (name.matches("[\\w-]+") ? name : toml(name)) + "]\n");

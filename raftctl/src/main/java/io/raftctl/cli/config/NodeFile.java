@@ -135,7 +135,7 @@ public final class NodeFile {
         TomlValue dir = backup("dir");
         if (dir == null) {
             throw root.invalid(
-                    "names no directory for backups",
+                    "does not set a backup directory",
                     "add the lines [backup] and dir = \"/var/backups/raftd\" at its end");
         }
         return Path.of(absolutePath(dir));

@@ -62,9 +62,10 @@ public final class ChildCommand {
         if (!lacking.isEmpty()) {
             throw new Failure(
                             ErrorCode.FAILED,
-                            "cannot run '" + words.getFirst() + "': this machine lacks "
+                            "cannot run '" + words.getFirst() + "': this machine does not have "
                                     + Phrases.and(lacking))
-                    .withDetails(List.of("raftctl could not stop all of the command's processes"))
+                    .withDetails(List.of(
+                            "raftctl would be unable to stop all of the command's processes"))
                     .withNext(
                             "run it on Linux, with busybox or with coreutils, grep and util-linux")
                     .withExit(CommandExit.CANNOT_EXECUTE);
@@ -142,7 +143,7 @@ public final class ChildCommand {
         } catch (IOException e) {
             throw new Failure(ErrorCode.FAILED, "cannot run '" + words.getFirst() + "'")
                     .withDetails(List.of(String.valueOf(e.getMessage())))
-                    .withNext("check that it runs by itself")
+                    .withNext("check that it runs outside raftctl")
                     .withExit(CommandExit.CANNOT_EXECUTE);
         }
     }

@@ -31,7 +31,7 @@ record AlarmCheck(ClusterView view, Audience audience) {
         StateSize size = StateSize.of(nodes.stream().map(Answer::status).toList());
         if (size != null && size.isNearLimit()) {
             findings.add(lackOfSpace(
-                    null, "the state uses " + size + "; at 100%, writes that grow it fail"));
+                    null, "the state uses " + size + "; at 100%, writes that add data will fail"));
         }
         for (Answer node : nodes) {
             node.status()

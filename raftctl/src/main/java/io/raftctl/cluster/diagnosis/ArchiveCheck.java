@@ -62,15 +62,16 @@ final class ArchiveCheck implements Rule {
         return Finding.of(
                         FindingCode.REACH_SHORT,
                         cramped.stream().map(Answer::name).toList(),
-                        "no node's archive has the space to reach back "
+                        "no node's archive has enough space to go back "
                                 + Phrases.duration(best.getWantedMs()),
                         Step.run("snapshot", "list"))
                 .first(Step.of((best.getDiskLimits()
                                 ? "free disk space on " + node
                                 : "raise --keep-log-size of raftd")
                         + ", or lower --keep-log"))
-                .explained(node + " reaches back " + Phrases.duration(best.getReachMs())
-                        + " now, and its archive is limited to " + Phrases.size(best.getRoomBytes())
+                .explained(node + " can go back " + Phrases.duration(best.getReachMs())
+                        + " at present, and its archive is limited to "
+                        + Phrases.size(best.getRoomBytes())
                         + ".")
                 .with("reachMs", best.getReachMs())
                 .with("wantedMs", best.getWantedMs())

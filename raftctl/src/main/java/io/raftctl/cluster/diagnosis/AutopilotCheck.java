@@ -24,8 +24,8 @@ final class AutopilotCheck implements Rule {
                                                 .describe(
                                                         task.action(), task.node(), task.reason()),
                                 Step.run("status"))
-                        .advising(List.of(
-                                Step.note("Fix the cause so that it can continue, or stop the "
+                        .advising(List.of(Step.note(
+                                "Fix the cause so that the autopilot can continue, or stop the "
                                         + task.node() + " at " + task.address() + ".")))
                         .groupedBy(task.action(), task.reason())
                         .with("address", task.address()));
@@ -56,12 +56,13 @@ final class AutopilotCheck implements Rule {
         return Finding.of(
                         FindingCode.STALE_JOIN,
                         id,
-                        "the --join of " + id + " lists no other member",
+                        "the --join of " + id + " does not list any other member",
                         Step.run("member", "list"))
                 .groupedBy()
                 .advising(List.of(
-                        Step.note("On an empty disk, the node may not find this cluster."),
-                        Step.of("put the members' addresses into --join")));
+                        Step.note("If it restarts with an empty disk, the node may not"
+                                + " find this cluster."),
+                        Step.of("add the members' addresses to --join")));
     }
 
     private static Finding unpromoted(String learner, String without) {
@@ -73,7 +74,8 @@ final class AutopilotCheck implements Rule {
                         Step.run("member", "promote", learner))
                 .groupedBy(without)
                 .advising(List.of(
-                        Step.note("to give it a vote:").command("member", "promote", learner),
-                        Step.note("to keep it a learner:").command("member", "demote", learner)));
+                        Step.note("to promote it:").command("member", "promote", learner),
+                        Step.note("to keep it as a learner:")
+                                .command("member", "demote", learner)));
     }
 }

@@ -164,7 +164,8 @@ public record Cause(ClusterView view, List<Finding> findings) {
                 .forEach(step -> lines.add(step.toString()));
         outcomes().stream().map(wording).forEach(lines::add);
         if (mayHideAQuorum()) {
-            lines.add("They may be down, or may still accept writes across a network partition.");
+            lines.add("They may be down, or may still be accepting writes on the other"
+                    + " side of a network partition.");
         }
         return lines;
     }
@@ -204,7 +205,7 @@ public record Cause(ClusterView view, List<Finding> findings) {
         List<String> others =
                 nodes().stream().filter(id -> !root().nodes().contains(id)).toList();
         if (!steps.isEmpty() && !others.isEmpty()) {
-            steps.add(Step.note("The same goes for " + Phrases.and(others) + "."));
+            steps.add(Step.note("The same applies to " + Phrases.and(others) + "."));
         }
         for (Finding finding : findings.subList(1, findings.size())) {
             boolean asksMore = finding.code().definition.role == FindingDefinition.Role.OUTCOME

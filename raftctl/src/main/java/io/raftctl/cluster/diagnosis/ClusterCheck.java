@@ -44,7 +44,7 @@ record ClusterCheck(ClusterView view, Audience audience) {
     private Finding notFormed() {
         String message = view.clusterId() == null
                 ? "no reachable node belongs to a cluster yet"
-                : "no reachable node has a log that names the members";
+                : "no reachable node has the member list in its log";
         return Finding.advised(
                         FindingCode.NOT_FORMED,
                         subject(),
@@ -58,7 +58,7 @@ record ClusterCheck(ClusterView view, Audience audience) {
         Finding finding = Finding.advised(
                 FindingCode.NO_QUORUM,
                 null,
-                "no quorum" + (view.joint() ? " during a change of voters" : "") + ": "
+                "no quorum" + (view.joint() ? " during a membership change" : "") + ": "
                         + quorum.outage(),
                 towardsALeader());
         if (!audience.inDetail()) {
@@ -83,7 +83,7 @@ record ClusterCheck(ClusterView view, Audience audience) {
                     ? subject() + " has no leader"
                     : quorum.isThere()
                             ? "enough voters are up, but they have not elected a leader"
-                            : "enough voters are up, but those that answer know no leader";
+                            : "enough voters are up, but those that answer do not know of a leader";
             return Finding.advised(FindingCode.NO_LEADER, subject(), message, towardsALeader());
         }
         List<String> rebuilding = MemberLookup.voters(view, NodeView::isRebuilding);
@@ -99,7 +99,7 @@ record ClusterCheck(ClusterView view, Audience audience) {
                 .advising(Stream.concat(towardsALeader().stream(), Stream.of(last))
                         .toList())
                 .explained(Phrases.and(rebuilding)
-                        + " cannot vote until a leader resends the lost log.")
+                        + " cannot vote until a leader resends the lost log entries.")
                 .with("voters", quorum.voters())
                 .with("needed", quorum.needed())
                 .with("rebuilding", rebuilding)
@@ -124,10 +124,10 @@ record ClusterCheck(ClusterView view, Audience audience) {
         Margin margin = view.storingVoters().margin();
         String why = margin.working() < margin.needed()
                 ? margin.working() + " of " + Phrases.count(margin.voters(), "voter")
-                        + " can store them, " + margin.needed() + " needed"
+                        + " can store entries, " + margin.needed() + " needed"
                 : "the working voters cannot elect a leader";
         Step step = audience.inDetail()
-                ? Step.note("The other findings name the causes.")
+                ? Step.note("The other findings explain the causes.")
                 : Step.run("doctor");
         return Finding.advised(
                         FindingCode.WRITES_STALLED, null, "writes stall: " + why, List.of(step))
@@ -156,7 +156,7 @@ record ClusterCheck(ClusterView view, Audience audience) {
                             FindingCode.HISTORY_SHORT,
                             null,
                             "the history has space for less than a minute of changes;"
-                                    + " watches and paged reads that fall behind fail",
+                                    + " watches and paged reads that fall behind will fail",
                             List.of(Step.of("give all nodes more free disk space")))
                     .suggesting(WIDE_STATUS));
         }
@@ -214,7 +214,7 @@ record ClusterCheck(ClusterView view, Audience audience) {
         return Finding.of(
                         FindingCode.NO_SPARE,
                         List.of(),
-                        "one more failure stops all writes",
+                        "one more failure would stop all writes",
                         Step.run("member", "list"))
                 .advising(untilSpare())
                 .withQuorum(view);
@@ -228,8 +228,8 @@ record ClusterCheck(ClusterView view, Audience audience) {
         List<NodeView> usable = view.usableVoters();
         List<String> failed = MemberLookup.voters(view, node -> !usable.contains(node));
         if (failed.isEmpty()) {
-            return List.of(Step.of(
-                    "do not stop " + view.leader() + " until the other voters reach each other"));
+            return List.of(Step.of("do not stop " + view.leader()
+                    + " until the other voters can reach each other"));
         }
         String until = Phrases.or(failed) + " is back";
         if (MemberLookup.missingVoters(view).isEmpty()) {
@@ -254,13 +254,15 @@ record ClusterCheck(ClusterView view, Audience audience) {
         for (NodeView node : view.nodes()) {
             steps.add(Step.note(addresses.pad(node.address()) + "  " + node.error()));
         }
-        String message = "no node answers from here. The cluster may still serve others.";
+        String message =
+                "no node answers from here. The cluster may still be serving other clients.";
         if (!view.nodes().isEmpty()
                 && view.nodes().stream().allMatch(node -> SystemErrors.isRefused(node.error()))) {
             message = "no node answers. raftd is not running at these addresses.";
             steps.add(Step.of("start the nodes, or check the addresses (raftctl -e)"));
         } else if (view.nodes().stream().anyMatch(NodeView::isBusy)) {
-            message = "raftd runs, but is too busy to answer. The cluster may still serve others.";
+            message = "raftd is running, but too busy to answer. The cluster may still be"
+                    + " serving other clients.";
             steps.addAll(new MemberAdvice(view).whenOnlyBusyNodesAnswer());
         } else {
             steps.add(Step.of("check the VPN, the network and the addresses (raftctl -e)"));
@@ -284,8 +286,8 @@ record ClusterCheck(ClusterView view, Audience audience) {
             boolean silent = view.nodes().stream()
                     .anyMatch(node -> node.contact().obstacle() == Obstacle.SILENCE);
             return silent
-                    ? List.of(Step.note("No answer means: the host or the network is down,"
-                            + " or a firewall drops packets."))
+                    ? List.of(Step.note(
+                            "The host or the network is down, or a firewall drops packets."))
                     : List.of();
         }
         return view.availability() == Availability.NO_QUORUM

@@ -28,7 +28,7 @@ final class ConfigurationCheck {
             findings.add(Finding.of(
                             FindingCode.STAYS_JOINT,
                             List.of(),
-                            "a member change is still in progress after "
+                            "a membership change is still in progress after "
                                     + Phrases.duration(polls.elapsedMs()),
                             Step.run("member", "list"))
                     .explained("It needs a majority of both the old and the new voters.")
@@ -56,7 +56,7 @@ final class ConfigurationCheck {
             return null;
         }
         if (memberIndex < first || memberIndex > now && before.getConfigIndex() > first) {
-            return " has the member list of index " + memberIndex + ", not " + now;
+            return " has the wrong member list, from index " + memberIndex + " instead of " + now;
         }
         Status leader = polls.leader();
         boolean same = leader == null

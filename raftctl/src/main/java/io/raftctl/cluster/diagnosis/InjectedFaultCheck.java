@@ -32,7 +32,7 @@ final class InjectedFaultCheck implements Rule {
             findings.add(Finding.of(
                             FindingCode.FAULT_INJECTION,
                             enabled,
-                            "fault injection is on: any client can cut nodes off",
+                            "fault injection is enabled: any client can cut nodes off",
                             Step.run("playground", "status"))
                     .advising(List.of(
                             Step.note("This is normal for a playground."),
@@ -46,7 +46,7 @@ final class InjectedFaultCheck implements Rule {
         return Finding.of(
                         FindingCode.FAULTS_INJECTED,
                         node,
-                        node + " runs with injected faults",
+                        node + " is running with injected faults",
                         Step.run(Split.HEAL.arguments()))
                 .advising(List.of(Split.HEAL))
                 .groupedBy()

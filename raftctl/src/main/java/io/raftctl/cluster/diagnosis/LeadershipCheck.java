@@ -82,12 +82,12 @@ final class LeadershipCheck {
             finding = Finding.of(
                             FindingCode.OLD_LEADER,
                             name,
-                            name + " still claims to lead term " + status.getTerm() + ", but "
-                                    + actualLeader,
+                            name + " still claims to be the leader of term " + status.getTerm()
+                                    + ", but " + actualLeader,
                             Step.run("-e", member.node().actualAddress(), "health", "--local"))
                     .first(Step.manual(
                             ManualAction.MEND_LINK, "check the network of " + name, name))
-                    .explained(name + " cannot commit any write.");
+                    .explained(name + " cannot commit any writes.");
         } else if (status.getTerm() != leader.getTerm()) {
             finding = Finding.of(
                     FindingCode.OTHER_TERM,

@@ -76,7 +76,7 @@ final class LinkFindings {
                 .explained(
                         Split.knows(link.to(), link.from())
                                 ? "The opposite direction " + (oneWay ? "works." : "fails too.")
-                                : link.to().name() + " has not heard of "
+                                : link.to().name() + " does not know about "
                                         + link.from().name() + " yet.")
                 .with("from", link.from().name())
                 .with("to", link.to().name())
@@ -142,7 +142,7 @@ final class LinkFindings {
                 clauses.add(Phrases.and(from) + " cannot connect to " + Phrases.or(to));
             } else if (from.getFirst().compareTo(to.getFirst()) < 0) {
                 startsWithAWord |= clauses.isEmpty();
-                clauses.add("no link works between " + String.join(" ", from) + " and "
+                clauses.add("all links are down between " + String.join(" ", from) + " and "
                         + String.join(" ", to));
             }
         }

@@ -224,7 +224,7 @@ public record MemberAdvice(ClusterView view) {
                             .findFirst()
                             .map(LeavingVoter::reconnect))
                     .orElse(List.of(
-                            Step.note("If this lasts, check the network between the voters."),
+                            Step.note("If this persists, check the network between the voters."),
                             Step.run(
                                     "events",
                                     "--since",
@@ -439,7 +439,9 @@ public record MemberAdvice(ClusterView view) {
         if (view.removed().stream().anyMatch(gone -> gone.diskId().equals(joiner.diskId()))) {
             return List.of(Step.manual(
                     ManualAction.START_EMPTY,
-                    "restart " + id + " on an empty directory, because this one was removed",
+                    "restart " + id
+                            + " on an empty directory, because its current one belongs"
+                            + " to a removed member",
                     id));
         }
         if (joiner.hasFullDisk(view)) {

@@ -179,7 +179,7 @@ record MemberCheck(ClusterView view, Audience audience) {
 
     private Finding stalled(NodeView node) {
         long stalledMs = view.pace(node).getStalledMs();
-        String message = node.name() + " answers the leader, but has stored no entry for "
+        String message = node.name() + " answers the leader, but has not stored any entries for "
                 + Phrases.duration(stalledMs);
         return withProgress(
                         Finding.advised(
@@ -236,7 +236,10 @@ record MemberCheck(ClusterView view, Audience audience) {
                 "--timeout",
                 "1m");
         return Finding.advised(
-                        FindingCode.BUSY, id, id + " is busy with entry " + entry, List.of(show))
+                        FindingCode.BUSY,
+                        id,
+                        id + " is still applying entry " + entry,
+                        List.of(show))
                 .groupedBy(entry)
                 .with("index", entry)
                 .with("elapsedMs", status.getBusyMs());
@@ -250,7 +253,7 @@ record MemberCheck(ClusterView view, Audience audience) {
         return Finding.advised(
                         FindingCode.LOW_DISK,
                         id,
-                        id + " has " + free + " of disk left; it needs " + needed,
+                        id + " has " + free + " of disk space left, but needs " + needed,
                         advice().freeDisk(node))
                 .suggesting(Step.run("log", "stats", "--node", id))
                 .with("diskFreeBytes", space.freeBytes())

@@ -147,7 +147,7 @@ public final class NonMemberFindings {
                         FindingCode.WAITING,
                         nonMember.name(),
                         nonMember.name() + " at " + address
-                                + " is empty, and has not asked to join this cluster",
+                                + " is empty, and has not requested to join this cluster",
                         Step.run("-e", address, "status"));
         NodeView leader = view.leaderNode();
         String seed = leader == null ? "HOST:PORT" : leader.address();

@@ -11,7 +11,7 @@ import java.util.List;
  */
 public final class PlainPasswords {
     public static final String MESSAGE =
-            "passwords protect little without TLS: anybody can pose as a node";
+            "passwords offer little protection without TLS: anyone can impersonate a node";
 
     private PlainPasswords() {}
 

@@ -181,7 +181,7 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
                                 ? view.members().stream().map(NodeView::name).toList()
                                 : smallest))
                 : List.of(
-                        Step.note("A snapshot or a restore may need that copy."),
+                        Step.note("A snapshot or a restore may need a second copy."),
                         Step.manual(
                                 ManualAction.ADD_MEMORY,
                                 "restart " + node.name() + " with a larger -Xmx in RAFTD_JAVA_OPTS",
@@ -209,7 +209,8 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
         return hasKeys
                 ? List.of(
                         Step.note(risk),
-                        Step.of("press T to hand leadership to " + successor + ", then " + free))
+                        Step.of("press T to transfer leadership to " + successor + ", then "
+                                + free))
                 : List.of(
                         Step.note(risk),
                         Step.run("leader", "transfer", successor),

@@ -75,7 +75,8 @@ record RescueAdvice(ClusterView view) {
         }
         return Optional.of(Step.of(
                         status.getDirectoryMoved()
-                                ? "move or mount the data directory of " + node.name() + " back"
+                                ? "restore or remount the data directory of " + node.name()
+                                        + " at its old path"
                                 : "give " + node.name() + " access to its data directory"
                                         + " and all its parents (chmod, chown)")
                 .thenRun("wait", "healthy"));
@@ -96,12 +97,13 @@ record RescueAdvice(ClusterView view) {
         if (cure.isPresent()) {
             return List.of(
                     cure.get(),
-                    Step.note("Its files are not lost, and it will then resume automatically."));
+                    Step.note("Its files are not lost, and the node will resume"
+                            + " automatically once it can reach them."));
         }
         Status status = node.status();
         if (status != null && status.getRepairNeedsCompaction() && view.leaderNode() != null) {
             return List.of(
-                    Step.of("drop the history, of which " + node.name() + " has lost a part:")
+                    Step.of("compact the history, because " + node.name() + " has lost part of it:")
                             .command("kv", "compact", status.getCoordination().getRevision()));
         }
         String id = node.name();
@@ -134,8 +136,9 @@ record RescueAdvice(ClusterView view) {
                                     view,
                                     voter -> voter.isBeyondRepair() && !voter.hasLostDirectory())))
                     .thenRun("wait", "healthy"));
-            steps.add(Step.manual(ManualAction.STOP, "only if you cannot: stop all nodes", all)
-                    .otherwise());
+            steps.add(
+                    Step.manual(ManualAction.STOP, "only if you cannot fix it: stop all nodes", all)
+                            .otherwise());
         } else {
             steps.add(Step.manual(ManualAction.STOP, "stop all nodes", all));
         }

@@ -69,7 +69,7 @@ public final class SettingFindings {
                         "--" + name + (must ? " must" : " should")
                                 + " be the same on all nodes, but is " + String.join(", ", values),
                         SHOW)
-                .first(Step.of("give all nodes one value, and restart them one at a time"))
+                .first(Step.of("set the same value on all nodes, and restart them one at a time"))
                 .with("setting", name)
                 .with("values", values);
     }

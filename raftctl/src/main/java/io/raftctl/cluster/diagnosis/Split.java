@@ -136,7 +136,7 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
                         + fate(sides.get(i))));
             }
         } else {
-            steps.add(Step.note("No side has a quorum, so nothing commits."));
+            steps.add(Step.note("No side has a quorum, so no writes can be committed."));
         }
         List<String> all = LinkFindings.names(sides.stream().flatMap(List::stream));
         if (across.stream().anyMatch(link -> link.kind() == LinkFailure.INJECTED)) {

@@ -167,7 +167,7 @@ final class TroubleCheck implements Rule {
             return node + " was paused";
         }
         if (node.equals(report.by)) {
-            return node + " had to be elected again";
+            return node + " had to be re-elected";
         }
         return node + (failover.getGone() ? " went down" : " fell silent");
     }

@@ -47,13 +47,15 @@ final class UnappliedCheck implements Rule {
         return Finding.of(
                         FindingCode.CERTIFICATE_LACKS_ADDRESS,
                         node,
-                        node + " is at " + host + ", but its certificate names only "
+                        node + " is at " + host + ", but its certificate is valid only for "
                                 + Phrases.and(hosts),
                         issue)
                 .advising(List.of(
-                        Step.note("Clients that check the address, like etcd's, refuse it."),
+                        Step.note("Clients that check the address, such as etcd's, will"
+                                + " reject the certificate."),
                         issue,
-                        Step.of("copy DIR/" + node + " to " + node + ", which loads it by itself")))
+                        Step.of("copy DIR/" + node + " to " + node
+                                + ", which loads it automatically")))
                 .with("host", host)
                 .with("certificateHosts", hosts);
     }

@@ -40,6 +40,7 @@ final class VersionCheck implements Rule {
                         Step.run(raise))
                 .advising(List.of(Step.note("once you are sure that you will not downgrade:")
                         .command(raise)))
-                .explained("Until you raise it, you can go back to the older release.");
+                .explained(
+                        "Until you raise the feature level, you can go back to the older release.");
     }
 }

@@ -46,11 +46,11 @@ final class VoterCheck implements Rule {
                                 + (listed.size() == 1 ? "an empty disk" : "empty disks"),
                         Step.run("member", "list"))
                 .advising(List.of(
-                        Step.note(
-                                "The other voters have a quorum without the nodes in --bootstrap."),
+                        Step.note("The voters that are missing from --bootstrap can form"
+                                + " a quorum on their own."),
                         Step.of("from now on, start " + Phrases.and(nodes)
-                                + " without that list: raftd restart --data DIR"),
-                        Step.of("under a supervisor, replace the list with --join, and restart")))
+                                + " without --bootstrap: raftd restart --data DIR"),
+                        Step.of("under a supervisor, change --bootstrap to --join, and restart")))
                 .groupedBy(listed)
                 .with("bootstrap", listed)));
     }

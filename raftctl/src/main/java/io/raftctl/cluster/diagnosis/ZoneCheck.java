@@ -71,7 +71,7 @@ final class ZoneCheck implements Rule {
                                 .flatMap(zone -> zones.votersIn(zone).stream())
                                 .map(NodeView::name)
                                 .toList(),
-                        "the cluster loses its quorum if zone " + Phrases.or(fatal) + " fails",
+                        "the cluster would lose its quorum if zone " + Phrases.or(fatal) + " fails",
                         Step.run("status"))
                 .advising(steps)
                 .with("zones", fatal)
@@ -96,7 +96,7 @@ final class ZoneCheck implements Rule {
                     && view.fitness(learner) == Fitness.FIT
                     && zone != null
                     && zones.votersIn(zone).size() < most) {
-                Step vote = Step.of("let the learner in zone " + zone + " vote:");
+                Step vote = Step.of("promote the learner in zone " + zone + ":");
                 return adds
                         ? vote.command("member", "promote", learner.name())
                         : vote.command("member", "replace", leaving, learner.name());

@@ -92,9 +92,9 @@ public final class EventText {
             case STORAGE_FAULT -> field(e, e.message() == null ? "kind" : "message");
             case STORAGE_RECOVERED ->
                 switch (String.valueOf(e.storageFault())) {
-                    case "stalled" -> "the disk answers again";
+                    case "stalled" -> "the disk is responding again";
                     case "snapshot" -> "snapshots succeed again";
-                    case "snapshot_deletion" -> "the old snapshots are deleted";
+                    case "snapshot_deletion" -> "the old snapshots were deleted";
                     case "files_lost" -> "the data directory is complete again";
                     default -> "the disk has space again";
                 };
@@ -130,7 +130,7 @@ public final class EventText {
             case QUORUM_CHANGED -> of(e);
             case PAUSED -> "was paused " + of(e);
             case QUORUM_REGAINED -> "has a leader again " + of(e);
-            case TRANSFER_STARTED -> "started to hand leadership " + of(e);
+            case TRANSFER_STARTED -> "started to transfer leadership " + of(e);
             case TRANSFER_FAILED -> "still leads: " + of(e);
             case CONFIG_CHANGED -> configurationChange(null, e);
             case STARTED -> "started" + optional(", version ", e, "version");
@@ -138,7 +138,7 @@ public final class EventText {
             case REMOVED -> "was removed from the cluster";
             case SNAPSHOT_TAKEN -> "took a snapshot " + upTo(e);
             case SNAPSHOT_SENT -> "sent a snapshot " + of(e);
-            case SNAPSHOT_UPLOADED -> "was given a snapshot file " + of(e);
+            case SNAPSHOT_UPLOADED -> "received an uploaded snapshot file " + of(e);
             case SNAPSHOT_INSTALLED -> "received a snapshot " + upTo(e);
             case LOG_REBUILT -> "rebuilt its log " + upTo(e);
             case LOG_TRUNCATED -> "dropped uncommitted entries, " + of(e);
@@ -233,7 +233,7 @@ public final class EventText {
 
     private static String requested(NodeEvent e) {
         String what = switch (String.valueOf(e.action())) {
-            case "change_members" -> "the change of members at index " + e.index();
+            case "change_members" -> "the membership change at index " + e.index();
             case "transfer" -> "a transfer of leadership" + optional(" to ", e, "member");
             case "install" -> "a forced installation" + optional(" on ", e, "member");
             default -> field(e, "action");

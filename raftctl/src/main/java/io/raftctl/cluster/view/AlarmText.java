@@ -31,24 +31,24 @@ public record AlarmText(String state, boolean critical, String message, List<Str
         AlarmCode alarm = AlarmCode.of(code);
         String message = switch (alarm) {
             case NO_SPACE -> "the disk of " + id + " is full";
-            case DIVERGED -> id + " ignores the leader, because their logs conflict";
+            case DIVERGED -> id + " is ignoring the leader, because their logs conflict";
             case CERTIFICATE_EXPIRES -> "the certificate of " + id + expiry(node);
             case CERTIFICATE_UNUSABLE ->
-                id + " cannot use its new TLS files and keeps the old ones: "
+                id + " cannot use its new TLS files and is still using the old ones: "
                         + WireAdvice.problem(node.getTls()).summary();
             case ACCEPTS_PLAIN -> id + " accepts connections without TLS";
             case ACCEPTS_ANONYMOUS -> id + " gives full access to clients without a certificate";
             case RELOAD_FAILED ->
                 id
-                        + " could not reload its configuration, and keeps"
-                        + " the old deny and [roles]: "
+                        + " could not reload its configuration, and is still using the"
+                        + " old deny and [roles] settings: "
                         + node.getTls().getFailedReload();
             case RULE_MATCHES_NOTHING -> "on " + id + ", " + node.getTls().getFlawedRule();
             case DISK_STALLED ->
                 "the disk of " + id + " has stalled: a write takes "
                         + Phrases.duration(node.getDiskStalledMs()) + " or longer";
             case SNAPSHOT_DAMAGED ->
-                id + " has found its snapshot damaged: " + node.getSnapshotDamage();
+                id + " has detected that its snapshot is damaged: " + node.getSnapshotDamage();
             case FILES_LOST ->
                 id + " has lost files, and "
                         + (node.getRepairStuck() ? "cannot rewrite" : "is rewriting") + " them: "
@@ -56,7 +56,7 @@ public record AlarmText(String state, boolean critical, String message, List<Str
             case DIRECTORY_LOST ->
                 id
                         + (node.getDirectoryDenied()
-                                ? " has no access to its data: "
+                                ? " cannot access its data: "
                                 : " has its data only in memory: ")
                         + node.getLostFiles();
             case UNKNOWN -> id + " reports the alarm " + code;
@@ -103,7 +103,7 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                         Step.note("or restart " + id + " with --client-certs required"));
             case RELOAD_FAILED ->
                 List.of(
-                        Step.of("correct the file (raftd check tests it), then send " + id
+                        Step.of("correct the file (test it with raftd check), then send " + id
                                 + " SIGHUP"),
                         Step.note(noRestart));
             case RULE_MATCHES_NOTHING ->
@@ -114,7 +114,7 @@ public record AlarmText(String state, boolean critical, String message, List<Str
             case DISK_STALLED ->
                 List.of(Step.manual(
                                 ManualAction.MEND_DISK,
-                                "repair that disk, or take other load off it",
+                                "repair that disk, or reduce other load on it",
                                 id)
                         .thenRun("wait", "caught-up=" + id));
             case SNAPSHOT_DAMAGED ->
@@ -123,10 +123,10 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                                 ManualAction.MEND_DISK,
                                 "check that disk, and replace it if it fails",
                                 id),
-                        Step.note("The alarm ends an hour after the node has a valid snapshot."));
+                        Step.note("The alarm clears an hour after the node has a valid snapshot."));
             case FILES_LOST, DIRECTORY_LOST ->
                 List.of(
-                        Step.note("Do not kill " + id + ": it would not start."),
+                        Step.note("Do not kill " + id + ": it would not be able to start again."),
                         NodeView.isBeyondRepair(node)
                                 ? Step.run("doctor")
                                 : Step.run("wait", "healthy"));

@@ -362,7 +362,7 @@ final class ClusterViewBuilder {
     /** Explains that a different node or data directory answered at a member's address. */
     private static String otherReplica(MemberInfo member, Status other) {
         return other.getNode().equals(member.getNode())
-                ? "it runs with a different data directory"
+                ? "it is running with a different data directory"
                 : other.getNode() + " answers at its address";
     }
 

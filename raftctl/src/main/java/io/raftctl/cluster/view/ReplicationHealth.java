@@ -80,7 +80,7 @@ record ReplicationHealth(ClusterView view, long maxLag) {
             return null;
         }
         return entries == null
-                ? " has confirmed no entry to the leader"
+                ? " has not acknowledged any entries to the leader"
                 : " is " + entries + " behind the leader; the limit is " + limit;
     }
 

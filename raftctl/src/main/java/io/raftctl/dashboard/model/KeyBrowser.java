@@ -20,7 +20,7 @@ public final class KeyBrowser {
         this.reader = reader;
         prefix = reader == null ? ByteString.EMPTY : reader.root();
         listed = reader == null
-                ? new KeyReader.Listed(prefix, List.of(), "a recording has no keys")
+                ? new KeyReader.Listed(prefix, List.of(), "recordings do not include keys")
                 : null;
     }
 

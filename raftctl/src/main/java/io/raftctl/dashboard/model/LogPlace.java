@@ -26,7 +26,8 @@ public sealed interface LogPlace {
             return new Time(Times.parseStart(typed, Instant.ofEpochMilli(nowMs)).toEpochMilli());
         } catch (InvalidInputException | ArithmeticException _) {
             throw new InvalidInputException(
-                    "'" + typed + "' is not an index or a time", "write 8214, 10:41 (UTC) or 15m");
+                    "'" + typed + "' is not a valid index or time",
+                    "write 8214, 10:41 (UTC) or 15m");
         }
     }
 

@@ -340,7 +340,7 @@ public final class ActionDialog implements Popup {
                     switch (phase) {
                         case ASKING ->
                             "Start raftd --join on the new node first. Then enter its id"
-                                    + " and its address (HOST:PORT). You see the plan before"
+                                    + " and its address (HOST:PORT). You will see the plan before"
                                     + " anything changes.";
                         case RUNNING -> form.progress(cluster) + "...";
                         default -> "Checking...";
@@ -352,7 +352,7 @@ public final class ActionDialog implements Popup {
         if (answer.planned()) {
             return paragraphs(
                     form.plan(answer, cluster),
-                    List.of(PopupLine.of("The same as: raftctl " + form.command())));
+                    List.of(PopupLine.of("Equivalent command: raftctl " + form.command())));
         }
         return paragraphs(
                 form.result(answer, cluster, state.get().changes()),

@@ -30,8 +30,8 @@ final class FailureLines {
                             ? PopupLine.warning("Partly done: press " + key + " again to continue")
                             : new PopupLine(
                                     Glyph.UNKNOWN,
-                                    "Unknown: the change may still happen."
-                                            + " Look at the nodes before you try again.",
+                                    "Outcome unknown: the change may still happen."
+                                            + " Check the nodes before you try again.",
                                     CellStyle.WARNING));
             lines.add(PopupLine.detail(reason));
         }

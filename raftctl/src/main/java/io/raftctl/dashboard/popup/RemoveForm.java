@@ -72,11 +72,11 @@ public final class RemoveForm extends ActionForm {
         List<PopupLine> lines = lines(dryRun.lines());
         lines.add(PopupLine.BLANK);
         if (leavesNoSpare(cluster)) {
-            lines.add(PopupLine.warning("After this, one failure stops all writes."));
+            lines.add(PopupLine.warning("After this, one failure would stop all writes."));
             lines.add(PopupLine.detail("To replace " + name + " instead, cancel and press X."));
         }
         lines.add(PopupLine.warning("The data directory of " + name + " can never join again. "
-                + name + " itself can come back with an empty one."));
+                + name + " itself can rejoin with an empty directory."));
         return lines;
     }
 
@@ -98,7 +98,7 @@ public final class RemoveForm extends ActionForm {
         }
         String process = hasStopped(cluster)
                 ? "raftd on " + name + " has stopped"
-                : "Stop raftd on " + name + " if it runs";
+                : "Stop raftd on " + name + " if it is running";
         return List.of(
                 PopupLine.good(removed + " " + voters(cluster)),
                 PopupLine.detail(process + "; its data directory can be deleted."));
@@ -109,7 +109,7 @@ public final class RemoveForm extends ActionForm {
         List<PopupLine> problems = super.problems(cluster);
         return problems.isEmpty() && cluster.canLose() == 0
                 ? List.of(
-                        PopupLine.warning("One more failure stops all writes."),
+                        PopupLine.warning("One more failure would stop all writes."),
                         PopupLine.detail("next: press A to add a node"))
                 : problems;
     }

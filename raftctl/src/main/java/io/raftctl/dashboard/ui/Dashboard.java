@@ -391,7 +391,7 @@ public final class Dashboard {
         if (pane().isSortable()) {
             pane().sort();
         } else {
-            message = "This view has only one order";
+            message = "This view cannot be sorted";
         }
     }
 
@@ -502,7 +502,7 @@ public final class Dashboard {
     }
 
     void backup() {
-        message = "Name a file, or DIR/ for a backup that the nodes record";
+        message = "Enter a file, or DIR/ to have the nodes record the backup";
         command("snapshot save ");
     }
 

@@ -45,7 +45,7 @@ final class BackupLines {
             block.wrap(
                     canvas,
                     "  ",
-                    "To save what one node has: raftctl snapshot save FILE --stale",
+                    "To save one node's data: raftctl snapshot save FILE --stale",
                     CellStyle.PLAIN);
         } else if (!state.isSilent() && !good) {
             block.wrap(canvas, "  ", "To make one: raftctl snapshot save DIR/", CellStyle.PLAIN);

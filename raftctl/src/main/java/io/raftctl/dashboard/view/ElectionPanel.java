@@ -96,7 +96,7 @@ final class ElectionPanel {
                         Glyph.WARNING,
                         CellStyle.WARNING,
                         voter.name(),
-                        "still leads term " + status.getTerm() + ", without a quorum"));
+                        "still leader of term " + status.getTerm() + ", without a quorum"));
             } else if (voter.view().isRebuilding()) {
                 lines.add(line(
                         Glyph.WARNING,

@@ -288,7 +288,7 @@ record LogComparisonRow(LogRun run, State state, Map<String, NodeEntry> cells) i
         EntryValues written = entry().values();
         if (written == null) {
             if (entry().type().equals("command")) {
-                all.put("value", "a recording has no values");
+                all.put("value", "recordings omit values");
             }
             return;
         }
@@ -304,8 +304,8 @@ record LogComparisonRow(LogRun run, State state, Map<String, NodeEntry> cells) i
     private static String words(NodeEntry nodeEntry) {
         RecentEntries.Line line = nodeEntry.line();
         return switch (nodeEntry.kind()) {
-            case COMMITTED -> (line == null ? "" : "stored and ") + "known as committed";
-            case HELD -> "stored, not yet known as committed";
+            case COMMITTED -> (line == null ? "" : "stored and ") + "known to be committed";
+            case HELD -> "stored, not yet known to be committed";
             case NONE -> "not there yet";
             case UNKNOWN -> "not read";
             case DIFFERS ->

@@ -14,14 +14,14 @@ record LogNotice(String text, CellStyle style) {
         if (!browser.canRead()) {
             return searches
                     ? warning((input.items().isEmpty() ? "No match in" : "Searched only")
-                            + " the entries that were recorded at this moment")
+                            + " the entries that had been recorded up to this point")
                     : null;
         }
         if (browser.error() != null) {
             return warning("Cannot read the rest of the log: " + browser.error());
         }
         if (browser.isLocating()) {
-            return plain("Looking for that moment...");
+            return plain("Searching for that time...");
         }
         LogStretch stretch = browser.stretch();
         if (stretch == null) {
@@ -34,7 +34,7 @@ record LogNotice(String text, CellStyle style) {
             return plain("Reading...");
         }
         return input.selected() <= 0 && browser.hasStart() && stretch.from() > 1
-                ? warning("The nodes that answer keep no entry before " + stretch.from())
+                ? warning("No reachable node retains entries before " + stretch.from())
                 : null;
     }
 
@@ -55,7 +55,7 @@ record LogNotice(String text, CellStyle style) {
             result += "; older ones are gone";
         }
         return stretch.hasUnknownLeases()
-                ? warning(result + "; expiries of keys may be missing")
+                ? warning(result + "; key expirations may be missing")
                 : plain(result);
     }
 

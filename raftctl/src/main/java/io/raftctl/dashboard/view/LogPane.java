@@ -45,7 +45,7 @@ public final class LogPane extends Pane<LogComparisonRow> {
         long last = highest(state, LogOutline::last);
         if (place instanceof LogPlace.Index(long index) && last > 0 && index > last) {
             throw new InvalidInputException(
-                    "No entry " + index + ": the last is " + last, "G goes there");
+                    "No entry " + index + ": the log ends at " + last, "G goes there");
         }
         LogPlace target = browser.canRead() ? place : recorded(state, place);
         filter("");
@@ -67,7 +67,8 @@ public final class LogPane extends Pane<LogComparisonRow> {
             }
         }
         throw new InvalidInputException(
-                "The recording lacks that part of the log", "press g for its first entry");
+                "The recording does not include that part of the log",
+                "press g for its first entry");
     }
 
     /** Returns the first entry at which the logs differ, or null if the polls show none. */

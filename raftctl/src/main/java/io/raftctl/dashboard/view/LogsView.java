@@ -65,7 +65,7 @@ final class LogsView implements View<LogComparisonRow> {
                     .wrap(
                             canvas,
                             canvas.glyph(Glyph.WARNING) + " ",
-                            "You may not read the log: " + denial,
+                            "You are not allowed to read the log: " + denial,
                             CellStyle.WARNING)
                     .wrap(
                             canvas,

@@ -118,7 +118,7 @@ final class Overview implements View<NodeItem> {
         for (NodeItem node : NodeItem.all(state)) {
             NodeView.Transfer transfer = node.view().transfer();
             if (transfer != null && node.transfer() != null) {
-                String vote = node.view().isVoter() ? "" : ". It has no vote yet.";
+                String vote = node.view().isVoter() ? "" : ". It cannot vote yet.";
                 block.wrap(
                         canvas,
                         "",

@@ -103,7 +103,7 @@ public final class ClientsCommand extends Verb {
                 .map(node -> node.getKey() + ": " + node.getValue())
                 .toList();
         if (nodes.isEmpty()) {
-            throw new Failure(ErrorCode.FAILED, "no node reports its clients")
+            throw new Failure(ErrorCode.FAILED, "no node reported its clients")
                     .withDetails(reasons)
                     .withNext(Step.run("status"));
         }

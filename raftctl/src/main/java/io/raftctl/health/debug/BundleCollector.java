@@ -155,7 +155,7 @@ final class BundleCollector implements Closeable {
         try {
             part.get(deadline.left().toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            missing.add(name + ": not finished in time; try a longer --timeout");
+            missing.add(name + ": timed out; try a longer --timeout");
         } catch (ExecutionException e) {
             missing.add(name + ": "
                     + (e.getCause() instanceof Failure failure

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class DebugCommand extends VerbGroup {
     public DebugCommand() {
         super("""
-                Collect facts for a bug report
+                Collect diagnostics for a bug report
                 $ raftctl debug bundle support.tar.gz
                 """);
     }

@@ -50,7 +50,7 @@ record SupportBundle(Map<String, String> files, List<String> nodes, List<String>
 
     private static byte[] header(String name, int size) {
         if (name.length() >= MODE) {
-            throw new IllegalArgumentException("too long for a tar header: " + name);
+            throw new IllegalArgumentException("name too long for a tar header: " + name);
         }
         byte[] header = new byte[BLOCK];
         put(header, 0, name);

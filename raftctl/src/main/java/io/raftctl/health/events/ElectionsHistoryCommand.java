@@ -82,7 +82,7 @@ final class ElectionsHistoryCommand extends Verb {
                                 .array("outages", outages, OutageReport::json));
             } else if (changes.isEmpty() && !json) {
                 globals()
-                        .say("No change of leader "
+                        .say("No leader change "
                                 + (history.changes().isEmpty()
                                         ? "is recorded"
                                         : "in this time range"));

@@ -136,7 +136,7 @@ public final class EventsCommand extends Verb {
                 .toList();
         String guess =
                 similar.isEmpty() ? Spelling.closest(type, known) : String.join(",", similar);
-        Failure failure = Failure.usage("no event type '" + typed + "'");
+        Failure failure = Failure.usage("unknown event type '" + typed + "'");
         if (guess != null) {
             throw failure.withNext("--type " + guess);
         }

@@ -33,7 +33,7 @@ public final class MemberMessagesCommand extends Verb {
     private final NodeArgument node = new NodeArgument(syntax, "all");
     private final Value<MessageLevel> level = syntax.option(
                     "--level LEVEL", MessageLevel.class, MessageLevel::parse, """
-            show messages down to this level: error, warn, info (default) or debug
+            show messages of this level or higher: error, warn, info (default) or debug
             """)
             .orElse(MessageLevel.INFO);
     private final Value<Integer> last =

@@ -16,7 +16,7 @@ enum MessageLevel {
         MessageLevel level = find(TypedText.strip(text));
         if (level == null) {
             throw new InvalidInputException(
-                    "'" + text + "' is not a level", "use error, warn, info or debug");
+                    "'" + text + "' is not a valid log level", "use error, warn, info or debug");
         }
         return level;
     }

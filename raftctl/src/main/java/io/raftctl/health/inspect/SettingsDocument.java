@@ -30,10 +30,10 @@ record SettingsDocument(List<String> nodes, List<ComparedSetting> settings, List
 
     /** The parts of the page, in their order. */
     private enum Part {
-        MUST("These differ, but must be the same on all nodes:"),
-        SHOULD("These differ, but should be the same on all nodes:"),
+        MUST("These settings differ, but must be the same on all nodes:"),
+        SHOULD("These settings differ, but should be the same on all nodes:"),
         OWN("These may differ:"),
-        SAME("These are the same:");
+        SAME("These settings are the same:");
 
         private final String heading;
 

@@ -34,7 +34,7 @@ record HistoryStatus(@Nullable CoordinationStatus store) {
             String time = store.hasHistoryReachMs()
                     ? Phrases.duration(store.getHistoryReachMs()) + ", "
                     : "";
-            page.line("revision " + store.getRevision() + "; the history reaches back " + time
+            page.line("revision " + store.getRevision() + "; the history goes back " + time
                     + "to revision " + oldest(store) + " ("
                     + Phrases.sizeOf(store.getHistoryBytes(), store.getHistoryLimitBytes()) + ")");
         }
@@ -48,7 +48,8 @@ record HistoryStatus(@Nullable CoordinationStatus store) {
                     .getCoordination();
             if (counts.getWatches() + counts.getCancelledWatches() > 0) {
                 page.line("watches on " + node.name() + ": " + counts.getWatches() + " open, "
-                        + counts.getCancelledWatches() + " cancelled for not reading");
+                        + counts.getCancelledWatches()
+                        + " cancelled because the client stopped reading");
             }
         }
     }

@@ -33,8 +33,8 @@ record IndexRange(long from, long to) {
                     .withNext(to + ".." + from);
         }
         if (from < 1 || to - from >= Integer.MAX_VALUE) {
-            throw Failure.usage("'" + text + "' is out of bounds: the first " + noun
-                            + " is 1, and a range has" + " fewer than 2,147,483,648 entries")
+            throw Failure.usage("'" + text + "' is out of range: the first " + noun
+                            + " is 1, and a range must have fewer than 2,147,483,648 entries")
                     .withNext(Step.run("log", "stats"));
         }
         return new IndexRange(from, to);

@@ -42,7 +42,7 @@ final class Mistake {
         if (range.to() > log.lastIndex()) {
             throw new Failure(
                             ErrorCode.NOT_FOUND,
-                            "no entry " + range.to() + ": the last committed one is "
+                            "there is no entry " + range.to() + ": the last committed one is "
                                     + log.lastIndex())
                     .withNext(Step.run("log", "show", "--last", "10"));
         }
@@ -64,7 +64,7 @@ final class Mistake {
         if (mistake.first == null && !by.isEmpty()) {
             throw new Failure(
                             ErrorCode.NOT_FOUND,
-                            "no entry of " + range + " is by " + Phrases.or(by))
+                            "no entry in " + range + " was written by " + Phrases.or(by))
                     .withDetails(List.of(
                             mistake.others.isEmpty()
                                     ? "the cluster did not record their callers"
@@ -81,8 +81,7 @@ final class Mistake {
                             "entry " + mistake.lastUnnamed
                                     + " has no recorded caller, so --by might miss it")
                     .withDetails(List.of("it was written by an older release"))
-                    .withNext("leave out --by, or begin the range after entry "
-                            + mistake.lastUnnamed);
+                    .withNext("omit --by, or begin the range after entry " + mistake.lastUnnamed);
         }
         return mistake;
     }

@@ -50,7 +50,7 @@ public final class UndoCommand extends Verb {
             """);
     private final Value<String> prefix =
             syntax.text("--prefix PREFIX", """
-            reverse only the changes of the keys with this prefix
+            reverse only the changes to the keys with this prefix
             """).narrowing().orElse("");
     private final Value<List<String>> by =
             syntax.text("--by NAME", """
@@ -163,16 +163,19 @@ public final class UndoCommand extends Verb {
             return;
         }
         if (globals().confirmation().isGiven()) {
-            throw new Failure(ErrorCode.REFUSED, given + " could be an index or a revision")
+            throw new Failure(
+                            ErrorCode.REFUSED,
+                            given + " is ambiguous: it could be an index or a revision")
                     .unchanged()
                     .withNext(
-                            "for a revision, as kv put prints it, write --revision " + given,
-                            "for an index, as log show prints it, write --index " + given);
+                            "for a revision, as printed by kv put, use --revision " + given,
+                            "for an index, as printed by log show, use --index " + given);
         }
         if (!globals().format().isJson()) {
             globals()
-                    .say("Taking " + given + " as an index; for a revision, as kv put prints it,"
-                            + " write --revision " + given);
+                    .say("Treating " + given
+                            + " as an index; for a revision, as printed by kv put, use --revision "
+                            + given);
         }
     }
 

@@ -134,7 +134,7 @@ record UndoReport(
                 .unchanged()
                 .withDetails(lines())
                 .withNext(
-                        Step.of("to undo those too, check the plan of:").command(words),
+                        Step.of("to undo those too, preview this command:").command(words),
                         Step.note("that range also includes all other writes in between"));
     }
 
@@ -151,12 +151,12 @@ record UndoReport(
     }
 
     String question() {
-        return (bringsBack() ? "Bring back " : "Undo the changes of ")
+        return (bringsBack() ? "Bring back " : "Undo the changes to ")
                 + keys(plan.reversed().size()) + "?";
     }
 
     String result(long writes) {
-        return (bringsBack() ? "Brought back " : "Undid the changes of ")
+        return (bringsBack() ? "Brought back " : "Undid the changes to ")
                 + keys(plan.reversed().size()) + " in " + Phrases.count(writes, "write");
     }
 

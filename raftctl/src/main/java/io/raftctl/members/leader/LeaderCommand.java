@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderCommand extends VerbGroup {
     public LeaderCommand() {
         super("""
-                Show the leader or hand leadership over
+                Show the leader or transfer leadership
                 $ raftctl leader show
                 $ raftctl leader transfer n2
                 $ raftctl leader step-down

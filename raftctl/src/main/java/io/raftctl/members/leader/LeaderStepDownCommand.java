@@ -11,7 +11,7 @@ final class LeaderStepDownCommand extends Verb {
 
     LeaderStepDownCommand() {
         super(Effect.ADJUSTS_CLUSTER, """
-                Hand leadership to the best follower
+                Transfer leadership to the best follower
                 That is the up-to-date follower with the highest --leader-priority, or else the one
                 with the most entries. Prints the id of the new leader.
                 $ raftctl leader step-down

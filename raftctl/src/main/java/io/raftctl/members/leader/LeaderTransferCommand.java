@@ -20,7 +20,7 @@ final class LeaderTransferCommand extends Verb {
 
     LeaderTransferCommand() {
         super(Effect.ADJUSTS_CLUSTER, """
-                Hand leadership to another voter
+                Transfer leadership to another voter
                 Prints the id of the new leader, or 'unchanged' if the voter that you name is
                 already the leader.
                 $ raftctl leader transfer n2

@@ -74,8 +74,10 @@ final class LeadershipTransfer {
         view.members().stream()
                 .filter(node -> node.isVoter() && priority(node) > own)
                 .max(Comparator.comparingInt(LeadershipTransfer::priority))
-                .ifPresent(higher -> globals.say("This will not last: " + target + " has priority "
-                        + own + " and will hand over to " + higher.name() + ", which has "
+                .ifPresent(higher -> globals.say("This transfer is temporary: " + target
+                        + " has priority "
+                        + own + " and will transfer leadership to " + higher.name()
+                        + ", which has priority "
                         + priority(higher) + "; to prevent that, change --leader-priority"));
     }
 

@@ -32,21 +32,23 @@ final class ReadLeaseTerms {
     static Lease of(Duration duration, String maxDrift) {
         if (duration.compareTo(SHORTEST) < 0 || duration.compareTo(LONGEST) > 0) {
             throw Failure.usage("--duration " + Text.exactly(duration.toMillis())
-                            + " is not between " + Text.exactly(SHORTEST.toMillis()) + " and "
+                            + " is out of range: it must be between "
+                            + Text.exactly(SHORTEST.toMillis()) + " and "
                             + Text.exactly(LONGEST.toMillis()))
                     .withNext("--duration 1s");
         }
         if (!PERCENTAGE.matcher(maxDrift).matches()) {
-            throw Failure.usage("--max-drift '" + maxDrift + "' is not a percentage with at most "
-                            + DECIMALS + " decimals")
+            throw Failure.usage("--max-drift '" + maxDrift
+                            + "' is invalid: it must be a percentage with at most " + DECIMALS
+                            + " decimals")
                     .withNext("use a value such as 1% or 0.05%");
         }
         long ppm = new BigDecimal(maxDrift.substring(0, maxDrift.length() - 1))
                 .movePointRight(DECIMALS)
                 .longValueExact();
         if (ppm < 1 || ppm > MAX_DRIFT_PPM) {
-            throw Failure.usage("--max-drift " + maxDrift + " is not between " + percentage(1)
-                            + " and " + percentage(MAX_DRIFT_PPM))
+            throw Failure.usage("--max-drift " + maxDrift + " is out of range: it must be between "
+                            + percentage(1) + " and " + percentage(MAX_DRIFT_PPM))
                     .withNext("--max-drift 1%");
         }
         return new Lease(duration.toMillis(), ppm);

@@ -49,7 +49,7 @@ final class NodeCommand {
                             ErrorCode.WAIT_TIMED_OUT,
                             name + " is still running after " + Phrases.duration(limit.toMillis())
                                     + ": " + CommandTemplate.line(words))
-                    .withNext("wait for process " + process.pid() + ", or end it");
+                    .withNext("wait for process " + process.pid() + ", or kill it");
         }
         Failure.checkInterrupted();
         if (process.exitValue() != 0) {

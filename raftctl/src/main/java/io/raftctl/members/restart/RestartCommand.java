@@ -41,7 +41,7 @@ public final class RestartCommand extends Verb {
 
     private final List<RestartedNode> restarted = new ArrayList<>();
     private final Value<List<String>> words = syntax.text("CMD", """
-            the program that restarts one node, and its arguments; no shell reads them
+            the program that restarts one node, and its arguments; they are not run through a shell
             """).oneOrMore();
     private final Option<Long> sinceMs =
             syntax.option("--since TIME", Long.class, RestartCommand::parseSince, """
@@ -49,7 +49,7 @@ public final class RestartCommand extends Verb {
             down
             """);
     private final Value<List<String>> skip = syntax.text("--skip ID", """
-            leave this member alone, even if it is down; may be repeated
+            do not restart this member, even if it is down; may be repeated
             """).repeatable();
     private final Value<Duration> pause =
             syntax.duration("--pause DURATION", """
@@ -103,7 +103,9 @@ public final class RestartCommand extends Verb {
         }
         CommandTemplate command = new CommandTemplate(words.get());
         if (!command.namesTheNode()) {
-            globals().say("The command names no node: it has no {id}, {host} or {address}");
+            globals()
+                    .say("The command does not refer to a node: it contains no {id},"
+                            + " {host} or {address}");
         }
         Duration request = Globals.REQUEST_TIMEOUT;
         try (ClusterProbe probe = new ClusterProbe(
@@ -168,7 +170,7 @@ public final class RestartCommand extends Verb {
                         && skipped().stream().noneMatch(node::isCalled))) {
             return new Failure(ErrorCode.REFUSED, obstacle)
                     .unchanged()
-                    .withNext("run this on a machine that reaches every member");
+                    .withNext("run this on a machine that can reach every member");
         }
         List<String> down = names(run.latest().members().stream()
                 .filter(node ->
@@ -200,7 +202,7 @@ public final class RestartCommand extends Verb {
             RestartPlan plan = new RestartPlan(run.poll(), skipped(), sinceMs.get());
             Step continuation = continuation(run.nowMs());
             if (!plan.order(run.latest()).isEmpty()) {
-                globals().say("If this run is cut short, continue with: " + continuation);
+                globals().say("If this run is interrupted, continue with: " + continuation);
             }
             int width = names(run.latest().members()).stream()
                     .mapToInt(String::length)

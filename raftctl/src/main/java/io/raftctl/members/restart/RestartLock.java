@@ -69,7 +69,9 @@ final class RestartLock implements AutoCloseable {
                         json.numberOrNull("pid"),
                         json.numberOrNull("startedMs"));
             } catch (IllegalArgumentException e) {
-                throw new Failure(ErrorCode.REFUSED, "the key " + KEY + " holds something else")
+                throw new Failure(
+                                ErrorCode.REFUSED,
+                                "the key " + KEY + " does not contain a restart lock")
                         .withNext(Step.run("kv", "get", KEY));
             }
         }
@@ -146,7 +148,7 @@ final class RestartLock implements AutoCloseable {
     }
 
     private static Failure running(String message) {
-        return new Failure(ErrorCode.REFUSED, message).withNext("wait until it has ended");
+        return new Failure(ErrorCode.REFUSED, message).withNext("wait until it has finished");
     }
 
     /** Fails unless the lock is still held, and a quorum has just confirmed that. */

@@ -106,7 +106,7 @@ final class RestartPlan {
             return "nodes have conflicting data";
         }
         if (view.joint()) {
-            return "the voters are being changed";
+            return "a membership change is in progress";
         }
         List<NodeView> order = order(view);
         if (order.isEmpty()) {
@@ -115,6 +115,7 @@ final class RestartPlan {
         String obstacle = new StopCheck(view, order.getFirst()).obstacle();
         return obstacle == null
                 ? null
-                : "the cluster cannot lose " + order.getFirst().name() + ": " + obstacle;
+                : "the cluster cannot tolerate the loss of " + order.getFirst().name() + ": "
+                        + obstacle;
     }
 }

@@ -148,8 +148,8 @@ final class RollingRestart {
                 if (poll.hasStartedAfter(node, seen)) {
                     throw new Failure(
                                     ErrorCode.REFUSED,
-                                    node.name() + " has started again, so it may have crashed")
-                            .withNext("read the log of " + node.name() + " before you go on");
+                                    node.name() + " restarted unexpectedly, so it may have crashed")
+                            .withNext("read the log of " + node.name() + " before you continue");
                 }
                 seenMs.put(node.diskId(), nowMs());
             }
@@ -172,7 +172,7 @@ final class RollingRestart {
                 throw Failure.of(outcome);
             }
             changed |= outcome.ok() || outcome.code() == ErrorCode.UNKNOWN_OUTCOME;
-            return node.name() + " has not handed over"
+            return node.name() + " has not transferred leadership"
                     + (outcome.ok() ? "" : ": " + outcome.message());
         });
     }
@@ -192,7 +192,7 @@ final class RollingRestart {
             }
             return poll.hasStartedAfter(now, beginMs)
                     ? null
-                    : node.name() + " is still the same process";
+                    : node.name() + " has not restarted: the same process is still running";
         });
         NodeView after = awaitCaughtUp(node);
         return new RestartedNode(

@@ -80,17 +80,17 @@ public final class BoltFile {
                     name
                             + (size == 0
                                     ? " is empty"
-                                    : " is not a backup of etcd, or must be uncompressed first"),
+                                    : " is not an etcd backup, or must be uncompressed first"),
                     List.of(),
-                    "name a file from 'etcdctl snapshot save', or etcd's member/snap/db",
+                    "specify a file from 'etcdctl snapshot save', or etcd's member/snap/db",
                     "for a backup of raftd, use 'raftctl snapshot restore'");
         }
         meta = metas.stream()
                 .max(Comparator.comparingLong(Meta::transaction))
-                .orElseThrow(() ->
-                        damaged(0, size < META ? "the file is cut off" : "no meta page is valid"));
+                .orElseThrow(() -> damaged(
+                        0, size < META ? "the file is truncated" : "neither meta page is valid"));
         if (meta.pages > size / meta.pageSize || size % SECTOR != 0 && !hasChecksum()) {
-            throw damaged(size, "the file is cut off, or has extra bytes");
+            throw damaged(size, "the file is truncated, or has extra bytes");
         }
     }
 
@@ -180,7 +180,7 @@ public final class BoltFile {
             return null;
         }
         if (page.getInt(20) != VERSION) {
-            throw damaged(at, "the format has the unknown version " + page.getInt(20));
+            throw damaged(at, "unsupported format version " + page.getInt(20));
         }
         return found;
     }
@@ -220,11 +220,11 @@ public final class BoltFile {
 
         ByteBuffer part(long from, long bytes) throws IOException {
             if (from + bytes > length) {
-                throw damaged(offset, "a record ends outside its page");
+                throw damaged(offset, "a record extends beyond its page");
             }
             if (bytes > MAX_RECORD) {
                 throw damaged(
-                        offset + from, "a record has " + bytes + " bytes, too many for raftd");
+                        offset + from, "a record is too large for raftd: " + bytes + " bytes");
             }
             return from + bytes <= start.limit()
                     ? slice(start, (int) from, (int) bytes)
@@ -243,7 +243,7 @@ public final class BoltFile {
 
         void page(long id, long parent, int depth) throws IOException {
             if (id < 2 || id >= meta.pages || depth > MAX_DEPTH) {
-                throw damaged(parent, "page " + id + " cannot be part of the tree");
+                throw damaged(parent, "page " + id + " is not a valid page of the tree");
             }
             long offset = id * meta.pageSize;
             ByteBuffer start = read(offset, meta.pageSize);
@@ -273,7 +273,7 @@ public final class BoltFile {
             for (int at = 0; at < elements.limit(); at += HEADER) {
                 int fields = type == LEAF ? at + Integer.BYTES : at;
                 if (HEADER + at + Integer.toUnsignedLong(elements.getInt(fields)) != next) {
-                    throw damaged(node.offset + HEADER + at, "a record is out of place");
+                    throw damaged(node.offset + HEADER + at, "a record is at the wrong offset");
                 }
                 long keyBytes = Integer.toUnsignedLong(elements.getInt(fields + 4));
                 if (type == LEAF) {
@@ -310,7 +310,7 @@ public final class BoltFile {
         ByteBuffer buffer = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
         while (buffer.hasRemaining()) {
             if (channel.read(buffer, offset + buffer.position()) < 0) {
-                throw damaged(channel.size(), "the file is cut off");
+                throw damaged(channel.size(), "the file is truncated");
             }
         }
         return buffer.flip();

@@ -30,7 +30,7 @@ final class DirectoryDamage {
                 describe(defects.stream()
                         .filter(defect -> defect.file().startsWith(DirectoryLayout.SNAPSHOTS))
                         .toList()),
-                "start the node: it recovers from older files, and loses no data");
+                "start the node: it will recover from older files without losing data");
     }
 
     /** Recommends {@code raftctl log rebuild}, unless a defect needs a different remedy. */

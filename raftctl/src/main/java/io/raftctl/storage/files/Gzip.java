@@ -42,7 +42,8 @@ public final class Gzip {
     private static DamageException damaged(String name, IOException e) {
         return new DamageException(
                 name + " is damaged",
-                List.of("gzip: " + (e instanceof EOFException ? "it ends early" : e.getMessage())),
+                List.of("gzip: "
+                        + (e instanceof EOFException ? "the data is truncated" : e.getMessage())),
                 SnapshotFile.ANOTHER_COPY);
     }
 

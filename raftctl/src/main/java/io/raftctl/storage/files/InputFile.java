@@ -66,7 +66,7 @@ public record InputFile(Path path, InputStream stdin, ByteMeters meters) {
             return new DirectoryException(
                     ErrorCode.FAILED,
                     path + " is a directory, not a " + kind + " file",
-                    "name the " + kind + " file itself");
+                    "specify the " + kind + " file itself");
         }
         return new DirectoryException(
                 ErrorCode.FAILED,

@@ -16,8 +16,8 @@ public final class MemoryException extends CodedException {
     public static MemoryException heapIsFull() {
         return new MemoryException(
                 ErrorCode.FAILED,
-                "the keys do not fit in the memory of raftctl",
-                "give it as much heap as a node, such as RAFTCTL_JAVA_OPTS=-Xmx2g");
+                "the keys do not fit in raftctl's memory",
+                "give raftctl as much heap as a node, such as RAFTCTL_JAVA_OPTS=-Xmx2g");
     }
 
     static MemoryException noSpace(long neededBytes, MemoryLimits.Limit limit) {

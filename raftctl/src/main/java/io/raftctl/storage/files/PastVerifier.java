@@ -98,7 +98,7 @@ public final class PastVerifier {
                             + " is damaged",
                     List.of(file + ": offset " + e.offset() + ": " + e.reason()),
                     newest
-                            ? List.of(Step.of("have the node replace it:")
+                            ? List.of(Step.of("make the node replace it:")
                                     .command("snapshot", "take", source.node()))
                             : deleteIt());
         } catch (IOException e) {
@@ -121,7 +121,7 @@ public final class PastVerifier {
                 if (chain != null && entry.previousCrc() != chain
                         || before != null && entry.previousCrc() != before.crc()) {
                     throw damagedArchive("entry " + entry.index()
-                            + " does not continue the archived file before it");
+                            + " does not follow on from the archived file before it");
                 }
                 before = entry;
                 meter.accept(entry.length());
@@ -158,7 +158,8 @@ public final class PastVerifier {
     private List<Step> deleteIt() {
         return List.of(
                 Step.of("delete that file from the node's data directory, and check the disk"),
-                Step.of("see how far each node then reaches back:").command("snapshot", "list"));
+                Step.of("then check how far back each node can still recover data:")
+                        .command("snapshot", "list"));
     }
 
     private static String file(SnapshotInfo snapshot) {

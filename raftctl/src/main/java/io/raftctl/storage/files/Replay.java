@@ -156,7 +156,7 @@ public final class Replay {
         if (entry.previousCrc() != (point == null ? Entry.chainSeed(cluster) : point.chain())) {
             throw new DamageException(
                     "entry " + entry.index() + " of " + source.node()
-                            + " does not continue its log",
+                            + " does not match the preceding entry in its log",
                     List.of(),
                     ANOTHER_NODE);
         }
@@ -167,7 +167,7 @@ public final class Replay {
             throw new DamageException(
                     "this raftctl cannot replay entry " + entry.index(),
                     List.of(String.valueOf(e.getMessage())),
-                    "use a raftctl that is as new as the nodes");
+                    "use a version of raftctl that is at least as new as the nodes");
         }
     }
 

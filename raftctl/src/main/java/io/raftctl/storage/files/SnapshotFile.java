@@ -201,14 +201,14 @@ public final class SnapshotFile {
         }
         if (BoltFile.startsLike(start)) {
             throw new DamageException(
-                    name + " is a backup of etcd, not of raftd",
+                    name + " is an etcd backup, not a raftd backup",
                     List.of(),
                     List.of(Step.of("start a new cluster, and load the file with")
                             .command("import", "etcd", "--file", "FILE")));
         }
         if (start[0] == '{') {
             throw new DamageException(
-                    name + " looks like JSON, not like a snapshot",
+                    name + " looks like JSON, not a snapshot",
                     List.of(),
                     List.of(Step.note("if 'raftctl kv export' wrote the file, load it with")
                             .command("kv", "import", "FILE")));
@@ -222,7 +222,7 @@ public final class SnapshotFile {
             throw new DamageException(
                     name + " is not a backup, or must be uncompressed first",
                     damaged(name, e).details(),
-                    "if it is encrypted, or compressed but not by gzip, unpack it first");
+                    "if it is encrypted, or compressed with anything but gzip, unpack it first");
         }
     }
 

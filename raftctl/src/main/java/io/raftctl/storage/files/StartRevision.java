@@ -60,7 +60,8 @@ public final class StartRevision {
         if (bump != null && start >= LIMIT) {
             throw new DirectoryException(
                     ErrorCode.USAGE,
-                    "--bump-revision " + bump + " leads to revision " + start + ", beyond 2^53",
+                    "--bump-revision " + bump + " is too large: it would result in revision "
+                            + start + ", beyond 2^53",
                     "use a smaller number, or omit --bump-revision");
         }
         return start;

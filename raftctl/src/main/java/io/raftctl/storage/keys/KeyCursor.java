@@ -65,7 +65,8 @@ public final class KeyCursor<T> {
                                     + scan.getRevision())
                     .withDetails(
                             List.of("the node no longer has that revision, or has not reached it"))
-                    .withNext("run this command again, and send a long list to a file first");
+                    .withNext("run this command again, and redirect the output to a file"
+                            + " if the list is long");
         }
         scan.setRevision(revision);
     }

@@ -84,7 +84,7 @@ public final class WriteBatches<T> {
         if (size > maxPutBytes) {
             throw new Failure(
                             ErrorCode.TOO_LARGE,
-                            "the key " + KeyTally.quote(key) + " and its value have "
+                            "the key " + KeyTally.quote(key) + " and its value are too large: "
                                     + Phrases.size(size) + ", but the nodes accept only "
                                     + Phrases.size(maxPutBytes))
                     .withNext("restart the nodes with a larger --max-request");

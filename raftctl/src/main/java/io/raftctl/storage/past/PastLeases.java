@@ -53,7 +53,7 @@ public final class PastLeases {
     public static Failure unknown(KeyTally keys, CodedException cause) {
         return new Failure(
                         ErrorCode.PARTLY_DONE,
-                        "left out " + keys
+                        "skipped " + keys
                                 + " whose time to live is unknown without a replay of the log")
                 .withDetails(List.of("the replay failed: " + cause.getMessage()))
                 .withNext(

@@ -126,16 +126,18 @@ public final class PastState {
      */
     public static Failure outOfReach(String moment, String node, ArchiveListed retained) {
         if (retained.getBasesCount() == 0) {
-            return new Failure(ErrorCode.NOT_FOUND, node + " has no state to start from")
+            return new Failure(
+                            ErrorCode.NOT_FOUND, node + " has no snapshot to start the replay from")
                     .withNext("save from another node");
         }
         SnapshotInfo earliest = retained.getBases(0);
         long index = Math.max(1, earliest.getIndex());
         return new Failure(ErrorCode.NOT_FOUND, moment + " is no longer available")
-                .withDetails(List.of(node + " reaches back to index " + index + " ("
+                .withDetails(List.of(node + " can recover data back to index " + index + " ("
                         + Text.clock(earliest.getWallTimeMs(), System.currentTimeMillis()) + ")"))
                 .withNext(
-                        "for that earliest moment, use --before " + (index + 1),
-                        "or use an older backup; raftd's --keep-log sets how far back nodes go");
+                        "for that earliest point, use --before " + (index + 1),
+                        "or use an older backup; raftd's --keep-log sets how long nodes"
+                                + " retain their log");
     }
 }

@@ -230,7 +230,7 @@ public final class RestoreSteps {
                 failure.code() == ErrorCode.UNKNOWN_OUTCOME ? ErrorCode.NO_QUORUM : failure.code();
         List<String> details = new ArrayList<>(List.of(String.valueOf(failure.getMessage())));
         if (!dropped) {
-            details.add("the cluster discards the uploaded keys after ten minutes");
+            details.add("the cluster will discard the uploaded keys after ten minutes");
         }
         return new Failure(
                         code,

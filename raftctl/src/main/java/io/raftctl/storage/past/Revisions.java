@@ -72,6 +72,7 @@ public final class Revisions {
             }
         }
         throw new Failure(ErrorCode.NOT_FOUND, "revision " + revision + " is no longer available")
-                .withNext(Step.of("see how far back the nodes reach:").command("snapshot", "list"));
+                .withNext(Step.of("check how far back the nodes can recover data:")
+                        .command("snapshot", "list"));
     }
 }

@@ -81,7 +81,7 @@ public record SavedBackup(
             throw new Failure(
                             Files.notExists(directory) ? ErrorCode.NOT_FOUND : ErrorCode.FAILED,
                             "cannot list " + directory + ": " + FileProblem.reason(directory, e))
-                    .withNext("name a directory of backups");
+                    .withNext("specify a directory of backups");
         }
     }
 
@@ -121,13 +121,13 @@ public record SavedBackup(
                     .withDetails(all.stream()
                             .map(backup -> String.valueOf(backup.error))
                             .toList())
-                    .withNext("name a backup file, or a directory with .snap files");
+                    .withNext("specify a backup file, or a directory with .snap files");
         }
         if (newest.size() > 1) {
             throw new Failure(
                             ErrorCode.REFUSED,
-                            directory + " has backups of " + newest.size() + " clusters")
-                    .withNext(Step.of("name one of the files; see")
+                            directory + " contains backups from " + newest.size() + " clusters")
+                    .withNext(Step.of("specify one of the files; see")
                             .command("snapshot", "list", directory + "/", "-o", "wide"));
         }
         SavedBackup chosen = newest.values().iterator().next();
@@ -136,7 +136,7 @@ public record SavedBackup(
                 throw new Failure(
                                 ErrorCode.CORRUPT,
                                 backup.error + ", and it may be the newest backup")
-                        .withNext("to use the newest intact backup, name it: "
+                        .withNext("to use the newest intact backup, specify it: "
                                 + ShellWord.of(chosen.file));
             } else if (backup.contents == null) {
                 globals.warn(backup.error + "; it does not count as a backup");

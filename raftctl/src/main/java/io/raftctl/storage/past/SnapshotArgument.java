@@ -56,7 +56,7 @@ public final class SnapshotArgument {
     public InputFile input(Globals globals) {
         if (InputFile.isStream(path()) && globals.console().isTerminal("STDIN")) {
             throw Failure.usage("cannot read a snapshot from a terminal")
-                    .withNext("name a file, or pipe the snapshot into this command");
+                    .withNext("specify a file, or pipe the snapshot into this command");
         }
         return new InputFile(path(), globals.console().in(), globals.progress());
     }

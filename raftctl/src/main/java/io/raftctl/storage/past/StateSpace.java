@@ -43,7 +43,7 @@ public record StateSpace(Status node) {
         if (mayRefuse() && lacks(growth)) {
             throw new Failure(
                             ErrorCode.STATE_FULL,
-                            "the result does not fit: the state would have about "
+                            "the result does not fit: the state would need about "
                                     + Phrases.size(node.getStateSize() + growth)
                                     + ", but its limit is " + Phrases.size(node.getStateLimit()))
                     .unchanged()

@@ -52,8 +52,8 @@ public final class ClusterLog implements NodeLog {
                 retainedByNode.add(new Retained(node, at(node).retained()));
             } catch (Failure e) {
                 Failure.checkInterrupted();
-                failures.add(e.withMessage(
-                        "cannot tell how far back " + node + " reaches: " + e.reason()));
+                failures.add(e.withMessage("cannot determine how far back the log of " + node
+                        + " goes: " + e.reason()));
             }
         }
         if (retainedByNode.isEmpty()) {
@@ -136,7 +136,8 @@ public final class ClusterLog implements NodeLog {
     @Override
     public byte[] records(long from, int maxBytes) {
         Failure failure = new Failure(ErrorCode.NOT_FOUND, "no node has entry " + from)
-                .withNext(Step.of("see how far back the nodes reach:").command("snapshot", "list"));
+                .withNext(Step.of("check how far back the nodes' logs go:")
+                        .command("snapshot", "list"));
         for (Retained retained :
                 retainedByNode().stream().filter(each -> each.has(from, from)).toList()) {
             try {

@@ -167,11 +167,11 @@ class ContextCommandTest {
             delimiter = '|',
             value = {
                 "test -e b:2 | 6 | the context test exists",
-                "none -e b:2 | 2 | cannot be the name",
-                "a]b -e b:2 | 2 | cannot be the name",
+                "none -e b:2 | 2 | is not a valid context name",
+                "a]b -e b:2 | 2 | is not a valid context name",
                 "a | 2 | add --endpoints",
                 "a -e b:x | 2 | --endpoints",
-                "a -e b:2 --user al:secret | 2 | cannot hold a password",
+                "a -e b:2 --user al:secret | 2 | cannot store a password",
                 "a -e b:2 --user al --password-file - | 2 | not a regular file",
                 "a -e b:2 --password-file x | 2 | no user",
                 "a -e b:2 --cert x | 2 | --key is missing",
@@ -269,7 +269,7 @@ class ContextCommandTest {
                 "color = \"pink\" | color cannot be 'pink'",
                 "endpoints = [] | endpoints is already set",
                 "[contexts.b] | b has no endpoints",
-                "[contexts.none] | none cannot be the name"
+                "[contexts.none] | none is not a valid context name"
             })
     void mistakeIsReportedWithItsLine(String line, String message) throws IOException {
         Files.writeString(file(), "\ufeff[contexts.a]\r\nendpoints = 'a:1'\r\n" + line);

@@ -119,7 +119,7 @@ class EtcdSnapshotTest {
         channel.write(ByteBuffer.wrap(sample.put("new", "v".repeat(PAGE), 0).file()), 0);
         assertThatExceptionOfType(Failure.class)
                 .isThrownBy(() -> keys(snapshot))
-                .withMessageContaining("changed while it was read");
+                .withMessageContaining("changed while it was being read");
     }
 
     @Test
@@ -143,7 +143,7 @@ class EtcdSnapshotTest {
         backup[64]++;
         assertDamaged(backup, "the checksum does not match");
         backup[PAGE + 64]++;
-        assertDamaged(backup, "no meta page is valid");
+        assertDamaged(backup, "neither meta page is valid");
     }
 
     /** Only a cut that removes exactly the checksum leaves a valid file. */
@@ -156,7 +156,7 @@ class EtcdSnapshotTest {
                         Arrays.copyOf(whole, length),
                         length == 0
                                 ? "is empty"
-                                : length < 20 ? "is not a backup of etcd" : "cut off");
+                                : length < 20 ? "is not an etcd backup" : "truncated");
             }
         }
     }
@@ -175,10 +175,12 @@ class EtcdSnapshotTest {
     void cyclesAndHugeNumbersAreRefused() {
         assertDamaged(withFirstBranch(page -> page.putLong(24, page.getLong(0))), "used twice");
         assertDamaged(withFirstBranch(page -> page.putLong(40, page.getLong(24))), "used twice");
-        assertDamaged(withFirstBranch(page -> page.putLong(24, 1L << 52)), "part of the tree");
+        assertDamaged(
+                withFirstBranch(page -> page.putLong(24, 1L << 52)),
+                "not a valid page of the tree");
         assertDamaged(withFirstBranch(page -> page.putInt(12, -1)), "is not valid");
-        assertDamaged(withFirstBranch(page -> page.putShort(10, (short) -1)), "outside its page");
-        assertDamaged(withFirstBranch(page -> page.putShort(10, (short) 2)), "out of place");
+        assertDamaged(withFirstBranch(page -> page.putShort(10, (short) -1)), "beyond its page");
+        assertDamaged(withFirstBranch(page -> page.putShort(10, (short) 2)), "at the wrong offset");
         assertDamaged(withFirstBranch(page -> page.putShort(10, (short) 0)), "neither a branch");
     }
 

@@ -281,7 +281,8 @@ class ImportEtcdIT {
             assertThat(all(raftd).getKvsList().equals(etcd.keys())).isTrue();
 
             etcd.delete("c");
-            assertFailed(importFile(etcd.backup(), ""), 2, "Replace the keys of the last import");
+            assertFailed(
+                    importFile(etcd.backup(), ""), 2, "Replace the keys from the previous import");
             assertFailed(
                     importFile(etcd.file(), "--yes"), 11, "is not a backup", "deleted 1 key ('c')");
             assertThat(all(raftd).getKvsList().equals(etcd.keys())).isTrue();
@@ -397,7 +398,11 @@ class ImportEtcdIT {
             fill(raftd);
             grant(raftd, 0xcc);
             String[] export = {"export", "etcd", "--endpoints", source.endpoints(), "--yes"};
-            assertFailed(daemons.inside(export), 6, "below raftd's 308", "--bump-revision 1000308");
+            assertFailed(
+                    daemons.inside(export),
+                    6,
+                    "lower than raftd's revision 308",
+                    "--bump-revision 1000308");
 
             assertFailed(
                     source.inside("export", "etcd", "--endpoints", daemons.endpoints(), "--yes"),
@@ -463,7 +468,7 @@ class ImportEtcdIT {
                 .contains("REFUSED", "requires passwords", "--insecure");
         assertThat(Launchers.inside(login, List.of((export + " --insecure").split(" ")))
                         .err())
-                .contains("etcd has authentication off", "etcd keeps its history");
+                .contains("etcd has authentication disabled", "etcd keeps its history");
         assertThat(source.inside("kv", "get", "app/leased").out()).isEqualTo("alive\n");
     }
 
@@ -478,7 +483,7 @@ class ImportEtcdIT {
             assertFailed(run(to), 2, "etcd's address is missing");
             assertFailed(run(to + " --endpoints https://" + address), 2, "add --cacert");
             assertFailed(run(both + " --user root"), 2, "ETCDCTL_PASSWORD");
-            assertFailed(run(both + " --user root:secret"), 2, "takes no password");
+            assertFailed(run(both + " --user root:secret"), 2, "must not include a password");
             assertFailed(run(both + " --file db"), 2, "--file cannot be used");
             assertFailed(run(to + " --file missing.db"), 7, "missing.db does not exist");
             assertFailed(run(both), 3, "cannot reach etcd", address);
@@ -505,7 +510,7 @@ class ImportEtcdIT {
             assertThat(contents(raftd)).isEmpty();
             programs.run(ClientPrograms.ETCDCTL, from + " del --prefix z");
 
-            // etcd has authentication off, and needs no password.
+            // etcd has authentication disabled, and needs no password.
             assertThat(logIn(from, "unused").out()).startsWith("Imported 307 keys");
             assertThat(all(raftd).getKvsList().equals(expected)).isTrue();
             for (String words : List.of(

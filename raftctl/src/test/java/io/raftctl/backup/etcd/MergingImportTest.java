@@ -120,7 +120,7 @@ class MergingImportTest {
         for (int run = 0; run < 2; run++) {
             Cli.Result result = merge("--yes");
             assertThat(result.exit()).isEqualTo(ErrorCode.PARTLY_DONE.exit());
-            assertThat(result.err()).contains("lacks etcd's 1 key ('leader')", "--force");
+            assertThat(result.err()).contains("is missing etcd's 1 key ('leader')", "--force");
             assertThat(storedKeys()).containsExactly("leader", "plain");
         }
     }

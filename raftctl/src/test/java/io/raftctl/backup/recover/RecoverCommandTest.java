@@ -231,7 +231,8 @@ class RecoverCommandTest {
                 .contains(
                         "; n2 and n3 are missing; n1 is damaged\n",
                         "Kept      everything on n1 up to index " + intact + " (",
-                        "May lose  newer writes: n1 may lack entries that it once acknowledged\n",
+                        "May lose  newer writes: n1 may be missing entries that it once"
+                                + " acknowledged\n",
                         "  log/00000000000000000001.log: offset ");
         Cli terminal = new Cli().with("RAFTCTL_STDIN_TTY", "1").stdin("n\n");
         Result asked =
@@ -370,7 +371,8 @@ class RecoverCommandTest {
         Map<String, Integer> before = content(n1);
         Result result = apply(plan, n1, "--yes");
         assertThat(result.exit()).as("%s", result).isZero();
-        assertThat(result.err()).contains("n1 starts a new cluster alone", "up to index 40");
+        assertThat(result.err())
+                .contains("n1 becomes the only member of a new cluster", "up to index 40");
         assertThat(result.out())
                 .contains(
                         "  next: raftd --id n1 --listen 127.0.0.1:7001 --data " + n1,
@@ -413,7 +415,7 @@ class RecoverCommandTest {
         Map<String, Integer> before = content(dir);
         Result asked = apply(plan, n1);
         assertThat(asked.exit()).isEqualTo(2);
-        assertThat(asked.err()).contains("no terminal to ask for confirmation");
+        assertThat(asked.err()).contains("cannot ask for confirmation without a terminal");
         Result dry = apply(plan, n1, "--dry-run", "-o", "json");
         assertThat(dry.exit()).isZero();
         assertThat(dry.json().get("action").getAsString()).isEqualTo("found");
@@ -444,7 +446,8 @@ class RecoverCommandTest {
         cluster.stopped(n1, "n1", 39);
         Result changed = apply(plan, n1, "--yes");
         assertThat(changed.exit()).isEqualTo(6);
-        assertThat(changed.err()).contains("index 39", "index 40", "survey and plan again");
+        assertThat(changed.err())
+                .contains("index 39", "index 40", "repeat the survey, and create a new plan");
         delete(n1);
         cluster.stopped(n1, "n1", 40);
         flip(n1.resolve("hardstate"), 20);

@@ -88,12 +88,12 @@ class BackupKeysTest {
         for (String name : List.of("raftd-20280101T000000.000Z-00000000.snap", "mine.snap")) {
             for (byte[] bad : List.of(flipped(PAGES, 500), flipped(PAGES, 0), new byte[0])) {
                 file(name, bad);
-                assertFails(run(command, dir), 9, "name it: " + older);
+                assertFails(run(command, dir), 9, "specify it: " + older);
             }
             Files.delete(dir.resolve(name));
         }
         Files.createSymbolicLink(dir.resolve("link.snap"), dir.resolve("gone"));
-        assertFails(run(command, dir), 9, "name it: " + older);
+        assertFails(run(command, dir), 9, "specify it: " + older);
     }
 
     @ParameterizedTest
@@ -174,7 +174,8 @@ class BackupKeysTest {
 
     @Test
     void prefixInPlaceOfTheSecondBackupLeadsToTheOption() {
-        assertFails(run("snapshot diff OTHER app/", ""), 7, "a prefix of keys needs --prefix");
+        assertFails(
+                run("snapshot diff OTHER app/", ""), 7, "to filter by key prefix, use --prefix");
     }
 
     @Test

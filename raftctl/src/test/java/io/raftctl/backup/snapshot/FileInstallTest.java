@@ -104,7 +104,8 @@ class FileInstallTest {
             awaited.add(request.getSnapshotConfirm().getMember());
             return Answer.of(Response.newBuilder());
         });
-        assertThat(install("--dry-run").out()).contains("n1 sends it only the log after index 5");
+        assertThat(install("--dry-run").out())
+                .contains("n1 will send it only the log after index 5");
         assertThat(steps).containsExactly(SnapshotUpload.Step.PLAN);
         assertThat(awaited).containsExactly("");
     }

@@ -173,7 +173,7 @@ class OfflineRestoreTest {
         for (String bump : List.of("-1", "999999999", "9007199254740992")) {
             Result refused = restore("--yes", "--bump-revision=" + bump);
             assertThat(refused.exit()).isEqualTo(2);
-            assertThat(refused.err()).contains(bump + " is not between");
+            assertThat(refused.err()).contains(bump + " is out of range");
         }
         assertThat(data).doesNotExist();
         String missing = dir.resolve("missing").toString();
@@ -187,7 +187,7 @@ class OfflineRestoreTest {
     void asksForConfirmation() {
         Result asked = restore();
         assertThat(asked.exit()).isEqualTo(2);
-        assertThat(asked.err()).contains("no terminal to ask for confirmation");
+        assertThat(asked.err()).contains("cannot ask for confirmation without a terminal");
         Result dry = restore("--dry-run");
         assertThat(dry.exit()).isZero();
         assertThat(dry.out()).contains("n9 (127.0.0.1:7009) is the only voter of a new cluster");

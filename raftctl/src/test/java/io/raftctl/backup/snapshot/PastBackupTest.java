@@ -64,7 +64,9 @@ class PastBackupTest {
         Result result = save(cluster.cli(), "--at", "-5m");
         assertThat(result.exit()).isEqualTo(6);
         assertThat(result.err())
-                .contains("--before 26, an entry of 2023-11-15 00:34:20Z", "--before 32, an entry");
+                .contains(
+                        "--before 26, an entry written at 2023-11-15 00:34:20Z",
+                        "--before 32, an entry");
         assertThat(dir).isEmptyDirectory();
         assertThat(save(cluster.cli(), "--before", "32").out()).contains("as of index 31 ");
         assertThat(save(cluster.cli(), "--at", "-15m").out()).contains("as of index 21 ");

@@ -186,6 +186,7 @@ class SickNodeBackupTest {
         Result result = save("~ --stale");
         assertThat(result.exit()).as(result.err()).isEqualTo(11);
         assertThat(result.out()).startsWith("Saved ");
-        assertThat(result.err()).contains("Left out: 3 later", "may lack acknowledged writes");
+        assertThat(result.err())
+                .contains("Left out: 3 later", "may be missing acknowledged writes");
     }
 }

@@ -88,7 +88,7 @@ class SignalTest {
             assertThat(Subprocess.exitCode(process)).isEqualTo(143);
             assertThat(said)
                     .content()
-                    .contains("\r\033[Kraftctl: interrupted; the leader continues to send")
+                    .contains("\r\033[Kraftctl: interrupted; the leader is still sending")
                     .endsWith("wait caught-up=n3\n");
         } finally {
             process.destroyForcibly();

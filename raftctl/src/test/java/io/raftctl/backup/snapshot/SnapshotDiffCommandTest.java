@@ -91,7 +91,7 @@ class SnapshotDiffCommandTest {
     @Test
     void prefixThatMatchesNothingDoesNotPassForEqual() {
         assertThat(cli.run("snapshot", "diff", a, b, "--prefix=g*").err())
-                .endsWith("Neither has a key with the prefix 'g*'; in a prefix, * is not a"
+                .endsWith("Neither side has a key with the prefix 'g*'; in a prefix, * is not a"
                         + " wildcard\n");
     }
 
@@ -125,7 +125,7 @@ class SnapshotDiffCommandTest {
                 .contains(
                         " to the cluster (revision 40):\n",
                         "0 added, 1 changed, 3 deleted (1 expiring key among them), 0 unchanged\n",
-                        "The two are from different clusters: 00000000 and ");
+                        "The two sets of keys are from different clusters: 00000000 and ");
     }
 
     @Test

@@ -315,7 +315,7 @@ class SnapshotSaveCommandTest {
         snapshots.replace(SampleSnapshot.small());
         Result result = save();
         assertThat(result.exit()).isEqualTo(1);
-        assertThat(result.err()).contains("ends at index 5, but must reach index 120");
+        assertThat(result.err()).contains("ends at index 5, but must include index 120");
         assertNothingIsLeft();
     }
 

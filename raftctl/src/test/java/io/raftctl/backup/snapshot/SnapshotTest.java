@@ -53,7 +53,7 @@ class SnapshotTest {
     void takeDefaultsToLeaderAtItsAppliedIndex() {
         Result result = cluster.cli().run("snapshot", "take");
         assertThat(result.exit()).as(result.err()).isZero();
-        assertThat(result.err()).contains("replaces its file", "raftctl snapshot save");
+        assertThat(result.err()).contains("replaces this file", "raftctl snapshot save");
         assertThat(lines(result))
                 .containsExactly(
                         "NODE INDEX TERM SIZE LAST-WRITE FILE",

@@ -124,7 +124,7 @@ class CausesTest {
                         "The network is split: n3 n4 n5 | n1 n2, for 12 s",
                         "n3 n4 n5  have a quorum; n5 leads term 2.",
                         "n1 n2     cannot commit, and will drop up to 91 uncommitted entries.",
-                        "One more failure stops all writes.");
+                        "One more failure would stop all writes.");
     }
 
     @Test
@@ -160,7 +160,7 @@ class CausesTest {
         assertThat(told(5))
                 .containsExactly(
                         "The network is split: n1 n2 | n3 n4 | n5, for 12 s",
-                        "No side has a quorum, so nothing commits.");
+                        "No side has a quorum, so no writes can be committed.");
     }
 
     @Test
@@ -169,7 +169,7 @@ class CausesTest {
         assertThat(causes(5).get(0).root().code()).isEqualTo(FindingCode.BROKEN_LINKS);
         assertThat(told(5))
                 .startsWith(
-                        "No link works between n1 n2 and n4 n5",
+                        "All links are down between n1 n2 and n4 n5",
                         "n3 can reach them all, so this is not a partition.");
     }
 
@@ -191,8 +191,8 @@ class CausesTest {
         separate("12", "345");
         assertThat(told(2))
                 .startsWith("n3, n4 and n5 are unreachable: no answer")
-                .endsWith(
-                        "They may be down, or may still accept writes across a network partition.");
+                .endsWith("They may be down, or may still be accepting writes on the"
+                        + " other side of a network partition.");
     }
 
     @Test

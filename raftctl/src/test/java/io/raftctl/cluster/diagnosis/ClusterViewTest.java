@@ -194,7 +194,7 @@ class ClusterViewTest {
         ClusterView view = viewOf(answer(leader), answer(n2), follower("n3", 3, "n1"));
         assertThat(lag(view, "n2")).isNull();
         assertThat(Assessment.of(view).reasonTexts())
-                .containsExactly("n2 has confirmed no entry to the leader");
+                .containsExactly("n2 has not acknowledged any entries to the leader");
         view = viewOf(answer(leader), answer(n2.setLastIndex(0)), follower("n3", 3, "n1"));
         assertThat(lag(view, "n2")).isEqualTo(200);
     }
@@ -287,7 +287,7 @@ class ClusterViewTest {
         assertThat(view.nodes()).hasSize(4);
         NodeView member = requireNonNull(view.member("n3"));
         assertThat(member.isReachable()).isFalse();
-        assertThat(member.error()).isEqualTo("it runs with a different data directory");
+        assertThat(member.error()).isEqualTo("it is running with a different data directory");
         NodeView nonMember = view.nodes().get(3);
         assertThat(nonMember.membership()).isEqualTo(Membership.NONE);
         assertThat(nonMember.error()).isEqualTo("run: raftctl member replace n3 n3");
@@ -389,7 +389,7 @@ class ClusterViewTest {
         assertThat(view.quorum()).isNull();
         assertThat(Assessment.of(view).reasons())
                 .extracting(Finding::brief)
-                .containsExactly("no reachable node has a log that names the members");
+                .containsExactly("no reachable node has the member list in its log");
     }
 
     @Test

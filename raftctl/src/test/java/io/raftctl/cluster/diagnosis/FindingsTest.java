@@ -99,7 +99,8 @@ class FindingsTest {
         ClusterView view = view(n1.setDiskFreeBytes(9 << 20), n2.setDiskFreeBytes(9 << 20), n3);
         assertThat(Steps.labelled(
                         Assessment.of(view, true, node -> null).causes().get(0).steps()))
-                .endsWith("next: press T to hand leadership to n3, then free space on 127.0.0.1");
+                .endsWith(
+                        "next: press T to transfer leadership to n3, then free space on 127.0.0.1");
     }
 
     @Test

@@ -105,6 +105,6 @@ class ClientsViewTest {
         poll(50);
         poll(52);
         assertThat(screen.press(KeyType.Enter).text())
-                .contains("25% of a core", "7 ms a second", "2 KiB to them");
+                .contains("25% of a core", "7 ms per second", "2 KiB to them");
     }
 }

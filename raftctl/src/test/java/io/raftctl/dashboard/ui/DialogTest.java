@@ -80,7 +80,7 @@ class DialogTest {
     @Test
     void showsOutcomeInWords() {
         Action transfer = new Action.TransferLeadership("n2");
-        String unknown = "? Unknown: the change may still happen.";
+        String unknown = "? Outcome unknown: the change may still happen.";
         Map<Integer, String> endings = Map.of(
                 0,
                 "● n2 took over.",
@@ -121,7 +121,7 @@ class DialogTest {
         assertThat(message()).isEqualTo("Another change is still in progress");
         assertThat(actions.planned).hasSize(1);
         screen.on(done(transfer, 10));
-        assertThat(message()).startsWith("? Unknown: the change may still happen");
+        assertThat(message()).startsWith("? Outcome unknown: the change may still happen");
         screen.type("S");
         assertThat(actions.planned).hasSize(2);
     }
@@ -252,7 +252,7 @@ class DialogTest {
                 .contains(
                         "│ ● n3 is now the leader, in term 4. n1 follows.",
                         "│   No leader for 14 ms.",
-                        "│ ▲ n1 has 64 MiB of disk left",
+                        "│ ▲ n1 has 64 MiB of disk space left",
                         "│   next: free space");
         assertThat(screen.lines().get(23)).isEqualTo("Enter close");
     }
@@ -283,7 +283,7 @@ class DialogTest {
                 .contains(
                         "The voters are n1 and n2.",
                         "raftd on n3 has stopped",
-                        "▲ One more failure stops all writes.",
+                        "▲ One more failure would stop all writes.",
                         "next: press A to add a node");
     }
 
@@ -292,7 +292,7 @@ class DialogTest {
         screen.on(cluster.silence("n3", "no answer").poll());
         removeN3(0);
         assertThat(screen.on(new PollFixture(2).poll()).text())
-                .contains("Stop raftd on n3 if it runs");
+                .contains("Stop raftd on n3 if it is running");
     }
 
     @Test
@@ -309,7 +309,7 @@ class DialogTest {
         for (String keys : List.of("T", "S", "jjR")) {
             small.type(keys).on(planned(actions.planned.getLast(), 0, "Now", "After"));
             assertThat(small.text())
-                    .contains("HEALTHY", "The same as", "▸[ Cancel ]", "─╯", "Esc cancel");
+                    .contains("HEALTHY", "Equivalent", "▸[ Cancel ]", "─╯", "Esc cancel");
             small.press(KeyType.Escape);
         }
     }
@@ -430,10 +430,10 @@ class DialogTest {
             screen.press(KeyType.ArrowDown);
         }
         assertThat(screen.text())
-                .contains("line 39.", "The same as", "▸[ Cancel ]")
+                .contains("line 39.", "Equivalent command", "▸[ Cancel ]")
                 .doesNotContain("line 0.");
         screen.press(KeyType.ArrowUp);
-        assertThat(screen.text()).contains("line 39.").doesNotContain("The same as");
+        assertThat(screen.text()).contains("line 39.").doesNotContain("Equivalent command");
     }
 
     @Test

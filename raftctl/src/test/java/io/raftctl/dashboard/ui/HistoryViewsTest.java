@@ -71,7 +71,7 @@ class HistoryViewsTest {
                 .with(LockSurvey.failed("a txn needs reader"));
         TestScreen screen = screen(60, 15).on(new UiEvent.Polled(denied));
         assertThat(screen.type("4").text())
-                .contains("You may not read the log: log read needs admin", "next: ");
+                .contains("You are not allowed to read the log: log read needs admin", "next: ");
         assertThat(screen.type("7").text()).contains("Cannot list the locks: a txn needs reader");
     }
 

@@ -110,7 +110,7 @@ class LogViewTest {
         assertThat(enter("/precious"))
                 .contains("del precious", "Searched entries 3500 to 100000; older ones are gone")
                 .doesNotContain("put precious");
-        assertThat(enter("@12")).contains("The nodes that answer keep no entry before 3500");
+        assertThat(enter("@12")).contains("No reachable node retains entries before 3500");
         assertThat(selected()).contains("put key-3500 ");
     }
 
@@ -179,8 +179,8 @@ class LogViewTest {
                 .containsPattern("\\d\\d-\\d\\d 08:16:27");
         enter("@12:00");
         assertThat(selected()).contains("12:00:00.000", "put key-99816 ");
-        assertThat(enter("@100001")).contains("No entry 100001: the last is 100000");
-        assertThat(enter("@soon")).contains("'soon' is not an index or a time; write 8214");
+        assertThat(enter("@100001")).contains("No entry 100001: the log ends at 100000");
+        assertThat(enter("@soon")).contains("'soon' is not a valid index or time; write 8214");
         assertThat(selected()).contains("put key-99816 ");
     }
 
@@ -248,9 +248,9 @@ class LogViewTest {
                 new DashboardOptions(true, false, false, new FakePlayback(), 500, null);
         screen = new TestScreen(replay, actions, 80, 24).on(new FakeLogReader().poll(LAST));
         assertThat(type("4")).contains("Entries: only what was recorded");
-        assertThat(enter("/precious")).contains("No match in the entries that were recorded");
-        assertThat(enter("@4000")).contains("The recording lacks that part of the log");
-        assertThat(type("2e")).contains("The recording lacks that part of the log");
+        assertThat(enter("/precious")).contains("No match in the entries that had been recorded");
+        assertThat(enter("@4000")).contains("The recording does not include that part of the log");
+        assertThat(type("2e")).contains("The recording does not include that part of the log");
         enter("@99900");
         assertThat(selected()).contains("put key-99900 ");
     }

@@ -151,7 +151,7 @@ class DoctorCommandTest {
                 .contains("\nWARNING UNREACHABLE: n3 (" + cluster.node(3).address()
                         + ") is unreachable: ")
                 .contains(", then: raftctl wait caught-up=n3\n")
-                .contains("\n  NO_SPARE: one more failure stops all writes\n");
+                .contains("\n  NO_SPARE: one more failure would stop all writes\n");
         assertThat(result.out().lines())
                 .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
     }
@@ -230,7 +230,7 @@ class DoctorCommandTest {
         assertThat(result.exit()).isEqualTo(verb.equals("status") ? 0 : 5);
         assertThat(result.out())
                 .startsWith("degraded: leader n1")
-                .contains("n1 is busy with entry 42");
+                .contains("n1 is still applying entry 42");
     }
 
     @Test

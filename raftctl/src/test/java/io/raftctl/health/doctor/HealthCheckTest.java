@@ -197,7 +197,7 @@ class HealthCheckTest {
                 .containsSubsequence(
                         "snapshot save",
                         "fix the cause",
-                        "only if you cannot: stop all nodes",
+                        "only if you cannot fix it: stop all nodes",
                         "snapshot restore")
                 .doesNotContain("free disk space");
     }

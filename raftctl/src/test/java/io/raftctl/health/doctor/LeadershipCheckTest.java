@@ -36,7 +36,7 @@ class LeadershipCheckTest {
         Finding finding = fixture.finding(FindingCode.OLD_LEADER);
         assertThat(finding.nodes()).containsExactly("n1");
         assertThat(finding.message())
-                .contains("n1 still claims to lead term 6, but n2 leads term 7");
+                .contains("n1 still claims to be the leader of term 6, but n2 leads term 7");
         assertThat(finding.evidence()).containsEntry("term", 6L).containsEntry("leaderTerm", 7L);
         assertThat(fixture.codes()).doesNotContain(FindingCode.TWO_LEADERS, FindingCode.OTHER_TERM);
     }

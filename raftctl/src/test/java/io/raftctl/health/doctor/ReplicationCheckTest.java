@@ -30,7 +30,7 @@ class ReplicationCheckTest {
         assertThat(fixture.codes()).containsExactly(FindingCode.STALLED, FindingCode.NO_SPARE);
         Finding finding = fixture.finding(FindingCode.STALLED);
         assertThat(finding.message())
-                .isEqualTo("n3 answers the leader, but has stored no entry for 3 s");
+                .isEqualTo("n3 answers the leader, but has not stored any entries for 3 s");
         assertThat(finding.evidence()).containsEntry("lagEntries", 50L);
     }
 

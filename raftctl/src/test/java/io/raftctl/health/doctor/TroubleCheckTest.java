@@ -56,7 +56,7 @@ class TroubleCheckTest {
         report("n1", Kind.FAILOVER, "n1", 4);
         assertThat(Steps.labelled(
                         fixture.finding(FindingCode.UNSTABLE_LEADERSHIP).steps()))
-                .contains("n1 had to be elected again (4 times).");
+                .contains("n1 had to be re-elected (4 times).");
     }
 
     @Test

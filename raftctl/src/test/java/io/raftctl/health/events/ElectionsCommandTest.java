@@ -130,7 +130,7 @@ class ElectionsCommandTest {
                 .hasSize(1);
         Result none = succeed("elections", "history", "--since", "1h");
         assertThat(none.out()).isEmpty();
-        assertThat(none.err()).contains("No change of leader in this time range");
+        assertThat(none.err()).contains("No leader change in this time range");
     }
 
     @Test
@@ -220,7 +220,7 @@ class ElectionsCommandTest {
             assertThat(result.out()).isEmpty();
         }
         assertThat(run("events", "--type", "elected").err())
-                .contains("no event type 'elected'")
+                .contains("unknown event type 'elected'")
                 .contains("leader_elected");
     }
 

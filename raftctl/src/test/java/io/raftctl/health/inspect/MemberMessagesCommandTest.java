@@ -78,7 +78,7 @@ class MemberMessagesCommandTest {
         assertThat(run("--since 2023-11-15T12:00:06Z").out())
                 .hasLineCount(2)
                 .contains("minor", "other");
-        assertThat(run("--level loud").err()).contains("'loud' is not a level");
+        assertThat(run("--level loud").err()).contains("'loud' is not a valid log level");
     }
 
     @Test

@@ -53,7 +53,7 @@ class MemberSettingsCommandTest {
     @Test
     void showsFirstWhatShouldAgreeButDiffers() {
         assertThat(cluster.cli().run("member", "settings").out()).isEqualTo("""
-                These differ, but should be the same on all nodes:
+                These settings differ, but should be the same on all nodes:
                 SETTING    n1           n2           n3
                 autopilot  true (flag)  true (flag)  false (default)
                 heartbeat  3s (file)    3s (file)    100ms (default)
@@ -62,7 +62,7 @@ class MemberSettingsCommandTest {
                 SETTING  n1         n2         n3
                 id       n1 (flag)  n2 (flag)  n3 (flag)
 
-                These are the same:
+                These settings are the same:
                 SETTING   FROM           VALUE
                 insecure  default        false
                 keep-log  default, file  24h

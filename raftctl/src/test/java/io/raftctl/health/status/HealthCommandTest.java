@@ -223,7 +223,8 @@ class HealthCommandTest {
                         .setDiskUsage(DiskUsage.newBuilder().setNeededBytes(512 << 20)));
         Result result = cluster.cli().run("health", "-o", "json");
         assertThat(result.exit()).isEqualTo(5);
-        assertThat(result.out()).contains("low_disk", "n1 has 0 B of disk left; it needs 512 MiB");
+        assertThat(result.out())
+                .contains("low_disk", "n1 has 0 B of disk space left, but needs 512 MiB");
         assertThat(cluster.cli().run("health", "--local").exit()).isEqualTo(5);
         assertThat(cluster.cli().run("wait", "healthy").exit()).isZero();
     }
@@ -236,7 +237,9 @@ class HealthCommandTest {
         });
         Result health = cluster.cli().run("health");
         assertThat(health.out())
-                .contains("can lose none", "n3 answers the leader, but has stored no entry for");
+                .contains(
+                        "can lose none",
+                        "n3 answers the leader, but has not stored any entries for");
         assertThat(cluster.cli().run("member", "can-stop", "n2").exit()).isEqualTo(6);
     }
 

@@ -179,7 +179,7 @@ class StatusCommandTest {
                     .doesNotContain("recover", "start raftd", "One more");
         }
         assertThat(cluster.cli().run("member", "can-stop", "n3").err())
-                .contains("cannot tell whether n3 can stop");
+                .contains("cannot tell whether n3 can be stopped");
     }
 
     @ParameterizedTest
@@ -195,7 +195,7 @@ class StatusCommandTest {
         assertThat(cluster.cli().run("wait", "leader", "--timeout", "5s").exit())
                 .isZero();
         assertThat(cluster.cli().run("member", "can-stop", "n3").err())
-                .contains("cannot tell whether n3 can stop");
+                .contains("cannot tell whether n3 can be stopped");
     }
 
     @Test
@@ -226,7 +226,7 @@ class StatusCommandTest {
     void saysThatRaftdRunsIfAllNodesAreBusy() {
         List.of(1, 2, 3).forEach(number -> cluster.node(number).crowd());
         var ended = cluster.cli().run("doctor");
-        assertThat(ended.out() + ended.err()).contains("raftd runs").doesNotContain("VPN");
+        assertThat(ended.out() + ended.err()).contains("raftd is running").doesNotContain("VPN");
     }
 
     @Test

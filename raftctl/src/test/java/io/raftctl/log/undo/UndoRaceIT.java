@@ -64,7 +64,7 @@ class UndoRaceIT {
             String said = cluster.succeed("undo", "--index", mistake.toString(), "--yes")
                     .out();
 
-            assertThat(said).contains("Undid the changes of 2 keys");
+            assertThat(said).contains("Undid the changes to 2 keys");
             assertThat(client.get("k3").orElseThrow().value()).hasToString("old");
             assertThat(client.get("k1")).isEmpty();
             assertThat(client.get("k2"))

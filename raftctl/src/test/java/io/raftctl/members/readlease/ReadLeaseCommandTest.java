@@ -80,17 +80,20 @@ class ReadLeaseCommandTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "--duration|9ms|--duration 9ms is not between 10ms and 10m",
-                "--duration|11m|--duration 11m is not between 10ms and 10m",
+                "--duration|9ms|--duration 9ms is out of range: it must be between 10ms and 10m",
+                "--duration|11m|--duration 11m is out of range: it must be between 10ms and 10m",
                 "--duration|1|'1' has no unit",
                 "--duration|-1s|'-1s' is not a duration",
-                "--max-drift|0%|--max-drift 0% is not between 0.0001% and 100%",
-                "--max-drift|100.0001%|--max-drift 100.0001% is not between 0.0001% and 100%",
-                "--max-drift|0.00001%|'0.00001%' is not a percentage with at most 4 decimals",
-                "--max-drift|0.01|'0.01' is not a percentage",
-                "--max-drift|-1%|'-1%' is not a percentage",
-                "--max-drift|1e0%|'1e0%' is not a percentage",
-                "--max-drift|.5%|'.5%' is not a percentage",
+                "--max-drift|0%|--max-drift 0% is out of range: it must be between"
+                        + " 0.0001% and 100%",
+                "--max-drift|100.0001%|--max-drift 100.0001% is out of range: it must be between"
+                        + " 0.0001% and 100%",
+                "--max-drift|0.00001%|'0.00001%' is invalid: it must be a percentage"
+                        + " with at most 4",
+                "--max-drift|0.01|'0.01' is invalid: it must be a percentage",
+                "--max-drift|-1%|'-1%' is invalid: it must be a percentage",
+                "--max-drift|1e0%|'1e0%' is invalid: it must be a percentage",
+                "--max-drift|.5%|'.5%' is invalid: it must be a percentage",
                 "--if-config|-1|--if-config -1 is negative"
             })
     void rejectsInvalidValuesWithoutSendingChange(String option, String value, String message) {

@@ -117,7 +117,7 @@ class RestartCommandTest {
         });
         var ended = cluster.cli()
                 .run("restart", "-qy", "--force", "--pause", "30s", "--", "true", "{id}");
-        assertThat(ended.err()).contains("n2 has started again");
+        assertThat(ended.err()).contains("n2 restarted unexpectedly");
         assertThat(ended.exit()).isEqualTo(11);
         assertThat(restarted).containsExactly("n2");
     }
@@ -142,7 +142,8 @@ class RestartCommandTest {
         });
         var ended = cluster.cli().run("restart", "--yes", "--", "r", "{id}");
         assertThat(ended.err())
-                .contains("n3 is up according to", "no member can relay", "a machine that reaches");
+                .contains(
+                        "n3 is up according to", "no member can relay", "a machine that can reach");
         assertThat(ended.exit()).isEqualTo(6);
     }
 

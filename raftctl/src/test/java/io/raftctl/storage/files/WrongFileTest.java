@@ -46,7 +46,7 @@ class WrongFileTest {
         for (String verb : List.of("restore", "verify")) {
             Cli.Result result = cluster.cli().stdin(start).run("snapshot", verb, "-", "--yes");
             assertThat(result.exit()).isEqualTo(9);
-            assertThat(result.err()).contains("stdin is a backup of etcd", "import etcd --file");
+            assertThat(result.err()).contains("stdin is an etcd backup", "import etcd --file");
         }
     }
 
