@@ -39,7 +39,7 @@ record InjectedFaults(LinkFaults links, AtomicLong fsyncDelayMs) implements Faul
                 .collect(Collectors.toMap(Map.Entry::getKey, e -> fault(e.getValue()))));
         fsyncDelayMs.set(faults.fsyncDelayMs());
         if (faults.links().isEmpty() && faults.fsyncDelayMs() == 0) {
-            log.info("all injected faults are removed");
+            log.info("all injected faults have been removed");
         } else {
             log.warn("fault_injected: {}", faults);
         }

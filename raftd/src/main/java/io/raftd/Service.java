@@ -219,7 +219,10 @@ final class Service {
                 files.note(state.note());
             }
         } catch (IOException e) {
-            log.warn("cannot write to the lock of {}: {}", config.data(), FileProblem.reason(e));
+            log.warn(
+                    "cannot write to the lock file of {}: {}",
+                    config.data(),
+                    FileProblem.reason(e));
         }
     }
 
@@ -419,7 +422,7 @@ final class Service {
         try {
             return Objects.requireNonNull(directory).isSafeStopWanted();
         } catch (IOException e) {
-            log.warn("cannot test the lock of {}: {}", config.data(), FileProblem.reason(e));
+            log.warn("cannot check the lock of {}: {}", config.data(), FileProblem.reason(e));
             return false;
         }
     }
@@ -466,7 +469,7 @@ final class Service {
             return null;
         }
         return (lost.text().isEmpty() ? "the snapshot may be damaged" : lost.text())
-                + "; the repair hangs or is too slow";
+                + "; the repair is stuck or too slow";
     }
 
     /**
@@ -571,7 +574,7 @@ final class Service {
                     !tlsProblem.isEmpty(),
                     tlsProblem.isEmpty()
                             ? config.id() + " has reloaded" + rest
-                            : "the old TLS files stay in use: " + tlsProblem);
+                            : "still using the old TLS files: " + tlsProblem);
         } catch (ExitException e) {
             reloadFailed(e.advice().within("the next start will fail"));
         }

@@ -191,7 +191,7 @@ final class StartupCheck {
         } else if (identity != null && identity.removed()) {
             bad(ExitException.removed(config));
         } else if (identity != null && identity.cluster() == null) {
-            withoutCluster("data directory " + config.data() + " belongs to no cluster yet");
+            withoutCluster("data directory " + config.data() + " does not belong to a cluster yet");
         } else if (exitCode == ExitCode.STOPPED) {
             Identity.Parent parent = identity == null ? null : identity.parent();
             String lineage = parent == null ? "" : ", created from the state " + parent;
@@ -315,7 +315,7 @@ final class StartupCheck {
             switch (defect.kind()) {
                 case DAMAGE, FOREIGN -> bad(ExitException.of(defect.failure(), config.data()));
                 case TORN, LEFTOVER ->
-                    good(config.data() + ": " + defect + "; the next start repairs it");
+                    good(config.data() + ": " + defect + "; the next start will repair it");
             }
         }
     }

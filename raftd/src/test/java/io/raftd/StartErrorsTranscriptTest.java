@@ -29,7 +29,7 @@ class StartErrorsTranscriptTest {
                 .isEqualTo("""
                 raftd: 0.0.0.0:7001 would be unencrypted
                   next: create certificates with raftctl tls init, and add --tls DIR
-                        on a trusted network, --insecure allows it""");
+                        on a trusted network, you can pass --insecure instead""");
     }
 
     @Test
@@ -55,7 +55,7 @@ class StartErrorsTranscriptTest {
         assertThat(ExitException.of(defect.failure(), Path.of("/d")).text()).isEqualTo("""
                 raftd: data directory /d: log: offset 0: the log has no segment
                   next: raftctl log rebuild --data-dir /d
-                        never restore an older copy: it lacks acknowledged writes
+                        never restore an older copy: it is missing acknowledged writes
                         if the other voters have no quorum, keep this data and run: \
                 raftctl recover survey --data-dir /d""");
     }

@@ -126,7 +126,7 @@ class StartupCheckTest {
         Files.createDirectories(data.resolve("photos"));
         Files.createFile(data.resolve("thesis.odt"));
         assertThat(check("n1")).isEqualTo(ExitCode.USAGE);
-        assertThat(err.toString(UTF_8)).contains("holds other files: photos, thesis.odt\n");
+        assertThat(err.toString(UTF_8)).contains("contains other files: photos, thesis.odt\n");
     }
 
     /** The pid file may be inside the data directory, and it stays there if the node is killed. */

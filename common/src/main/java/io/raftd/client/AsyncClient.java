@@ -104,8 +104,8 @@ public final class AsyncClient implements Executor, Closeable {
             return CompletableFuture.completedFuture(Outcome.of(
                     ErrorCode.BUSY,
                     Advice.of(
-                            "this client has " + Phrases.size(MAX_PENDING_BYTES)
-                                    + " of pending requests",
+                            "too many pending requests: this client has queued "
+                                    + Phrases.size(MAX_PENDING_BYTES),
                             "wait for earlier requests to finish"),
                     List.of()));
         }

@@ -52,14 +52,14 @@ public record ClientOptions(
     public ClientOptions {
         endpoints = List.copyOf(endpoints);
         if (endpoints.isEmpty()) {
-            throw new IllegalArgumentException("no endpoint was given");
+            throw new IllegalArgumentException("no endpoint was specified");
         }
         if (timeout.isNegative()
                 || timeout.isZero()
                 || dialTimeout.isNegative()
                 || dialTimeout.isZero()) {
             throw new IllegalArgumentException("timeout " + timeout + " and dial timeout "
-                    + dialTimeout + " must be above zero");
+                    + dialTimeout + " must be greater than zero");
         }
     }
 
@@ -103,7 +103,7 @@ public record ClientOptions(
             if (endpoint.https() && tls == null) {
                 throw new InvalidInputException(
                         endpoint.withScheme() + " requires TLS, but the options have no CA",
-                        "add one with withTls, or leave out https://");
+                        "add a CA with withTls, or omit https://");
             }
         }
     }

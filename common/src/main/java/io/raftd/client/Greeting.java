@@ -87,7 +87,7 @@ final class Greeting {
                 throw new EOFException("connection closed by the node");
             }
             if (in.position() > 4 * LIMITS.maxHeader()) {
-                throw new IOException("the node sent too much in the handshake");
+                throw new IOException("the node sent too much data during the handshake");
             }
             Frame first = Frame.decode(in.duplicate().flip(), LIMITS);
             state = first == null ? State.PENDING : judge(first);

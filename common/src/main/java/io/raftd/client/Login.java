@@ -7,7 +7,7 @@ package io.raftd.client;
 public record Login(String user, String password) {
     public Login {
         if (user.isEmpty()) {
-            throw new IllegalArgumentException("the user's name is empty");
+            throw new IllegalArgumentException("the user name is empty");
         }
     }
 

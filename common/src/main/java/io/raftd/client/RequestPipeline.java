@@ -188,9 +188,9 @@ final class RequestPipeline {
             String limit = Phrases.size(to.maxRequest());
             Advice why = request.hasTxn()
                     ? Advice.of(
-                            "the transaction is larger than " + limit,
+                            "the transaction exceeds the limit of " + limit,
                             "split it, or restart the nodes with a larger --max-request")
-                    : Advice.of("key and value are larger than " + limit);
+                    : Advice.of("the key and value exceed the limit of " + limit);
             refuse(call, to, ErrorCode.TOO_LARGE, why, now);
         }
     }

@@ -232,7 +232,8 @@ final class RetryingRequest implements RequestDriver {
         at.cause = cause.toString();
         if (result.lost(
                         complete,
-                        cause.within("the connection to " + from + " closed before the answer"))
+                        cause.within(
+                                "the connection to " + from + " closed before an answer arrived"))
                 == RequestOutcome.Verdict.FINAL) {
             end(result.message());
         }
@@ -484,7 +485,8 @@ final class RetryingRequest implements RequestDriver {
                     ErrorCode.MISMATCH,
                     Advice.of(
                             barred.node
-                                    + " was reported only by a node that has moved or is a copy",
+                                    + " was not contacted, because the only node that lists it has"
+                                    + " moved or is a copy",
                             "if you mean that cluster, add -e " + barred.endpoint));
         } else {
             result.end(barred.failure, barred.cause);

@@ -95,7 +95,7 @@ final class TcpStream implements ByteStream {
             try {
                 return connectToNext(resolved);
             } catch (UnsupportedAddressTypeException e) {
-                failure = new IOException("this machine has no IPv6", e);
+                failure = new IOException("this machine does not support IPv6", e);
             } catch (IOException e) {
                 failure = e;
             }

@@ -141,7 +141,7 @@ public final class TextFile implements Closeable {
         in.reset();
         if (first == 0 && second == 0) {
             throw new InvalidInputException(
-                    name + " is not text: it starts with zero bytes",
+                    name + " is not a text file: it starts with zero bytes",
                     "check that this is the right file");
         }
         if (first == 0xff && second == 0xfe || first > 0 && second == 0) {
@@ -180,7 +180,7 @@ public final class TextFile implements Closeable {
         String text = StrictText.decode(line, charset);
         if (text == null) {
             throw new InvalidInputException(
-                    name + ":" + lineNumber + ": the line is not " + charset + " text",
+                    name + ":" + lineNumber + ": the line is not valid " + charset + " text",
                     "save the file as UTF-8");
         }
         return text;

@@ -94,7 +94,7 @@ public final class TomlReader {
             }
             skipBlanks();
             if (peek() != '\n' && peek() != END) {
-                throw error("the line has extra text at its end");
+                throw error("unexpected text at the end of the line");
             }
             statements.add(new Statement(key, isHeader, start, Math.min(at + 1, text.length())));
         }
@@ -184,7 +184,7 @@ public final class TomlReader {
         } catch (SyntaxException e) {
             if (line > firstLine && (peek() == END || isAtStatement())) {
                 throw new InvalidInputException(
-                        origin + " has a list that is not closed", "add ] after its last item");
+                        origin + " has an unclosed list", "add ] after its last item");
             }
             throw e;
         }
@@ -201,7 +201,7 @@ public final class TomlReader {
         while (hasItem(items.isEmpty(), "]")) {
             Object item = value(origin, depth + 1).content();
             if (item == null) {
-                throw error("a list cannot hold a table");
+                throw error("a list cannot contain a table");
             }
             items.add(item);
         }
@@ -273,7 +273,7 @@ public final class TomlReader {
         StringBuilder value = new StringBuilder();
         while (multiline && text.startsWith(closing + quote, at) || !take(closing)) {
             if (peek() == END || peek() == '\n' && !multiline) {
-                throw error("a string is not closed");
+                throw error("a string is missing its closing quote");
             }
             char c = next();
             if (c != '\\' || quote.equals("'")) {

@@ -54,7 +54,7 @@ public record TomlValue(
                 String similar = Spelling.closest(entry.getKey(), keys);
                 throw entry.getValue()
                         .invalid(
-                                "is not a setting here",
+                                "is not a valid setting here",
                                 similar == null ? Phrases.or(keys) : similar);
             }
         }

@@ -22,7 +22,8 @@ public final class TypedPath {
         if (text.isEmpty()) {
             // Java would take an unset variable of the shell for the current directory.
             throw new InvalidInputException(
-                    "the path is empty", "name a file or a directory; the current one is .");
+                    "the path is empty",
+                    "specify a file or a directory, such as . for the current directory");
         }
         Path path = Path.of(text);
         for (Path part = path; part != null && !Files.exists(part); part = part.getParent()) {
@@ -30,7 +31,7 @@ public final class TypedPath {
             if ((part.getParent() == null && name.startsWith("~"))
                     || name.matches(".*\\$[{(A-Za-z_].*")) {
                 throw new InvalidInputException(
-                        "'" + text + "' has a ~ or a $VARIABLE, which " + program
+                        "'" + text + "' contains a ~ or a $VARIABLE, which " + program
                                 + " does not expand",
                         FULL_PATH);
             }

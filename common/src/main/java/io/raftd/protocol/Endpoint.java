@@ -71,14 +71,15 @@ public record Endpoint(String host, int port, boolean https) {
     public static Endpoint parseStored(String text) {
         if (text.length() > MAX_STORED) {
             throw new InvalidInputException(
-                    "the address has " + text.length() + " characters; the limit is " + MAX_STORED,
+                    "the address is too long: " + text.length() + " characters; the limit is "
+                            + MAX_STORED,
                     "use a shorter host name");
         }
         Endpoint endpoint = split(text, text);
         if (endpoint.host.contains("%") && !consistsOf(endpoint.host, IPV6_CHARACTERS)) {
             throw bad(
                     text,
-                    "names a local interface, so it cannot be a member's address",
+                    "refers to a local interface, so it cannot be a member's address",
                     "use a host name, or an address without %");
         }
         return endpoint;
@@ -109,7 +110,7 @@ public record Endpoint(String host, int port, boolean https) {
             if (!inner.contains(":")
                     || !consistsOf(inner.substring(0, zone), IPV6_CHARACTERS)
                     || !consistsOf(inner.substring(zone), "%" + NAME_CHARACTERS)) {
-                throw bad(typed, "has no IPv6 address in its brackets", "[::1]:7001");
+                throw bad(typed, "has an invalid IPv6 address in brackets", "[::1]:7001");
             }
             return inner;
         }
@@ -130,7 +131,7 @@ public record Endpoint(String host, int port, boolean https) {
         List<Endpoint> endpoints = new ArrayList<>();
         for (String item : TypedText.items(text)) {
             if (item.isEmpty() && !text.isBlank()) {
-                throw bad(text, "has an empty item instead of HOST:PORT", EXAMPLE);
+                throw bad(text, "has an empty item where HOST:PORT was expected", EXAMPLE);
             }
             Endpoint endpoint = parse(item);
             int known = endpoints.indexOf(endpoint);
@@ -195,7 +196,7 @@ public record Endpoint(String host, int port, boolean https) {
             port = port * 10 + (c - '0');
         }
         if (port < 1 || port > 65535) {
-            throw bad(text, "has a port outside 1 to 65535", EXAMPLE);
+            throw bad(text, "has a port outside the range 1 to 65535", EXAMPLE);
         }
         return port;
     }

@@ -49,11 +49,12 @@ public record FramePrefix(FrameKind kind, int headerLength, int bodyLength, long
         if (version != VERSION) {
             throw new FrameException(
                     ErrorCode.MISMATCH,
-                    "frame of version " + version + "; only version " + VERSION + " is known");
+                    "unsupported frame version " + version + "; only version " + VERSION
+                            + " is supported");
         }
         FrameKind kind = FrameKind.of(word & 0xff);
         if (kind == null) {
-            throw new FrameException(ErrorCode.INVALID, "frame of unknown kind " + (word & 0xff));
+            throw new FrameException(ErrorCode.INVALID, "unknown frame kind " + (word & 0xff));
         }
         return kind;
     }

@@ -34,7 +34,8 @@ public final class NodeId {
         if (!isValid(text)) {
             throw new InvalidInputException(
                     "'" + text + "' is not a valid node id",
-                    "use up to 63 of A-Z a-z 0-9 . _ - and start with a letter or digit");
+                    "use up to 63 characters from A-Z a-z 0-9 . _ - and start with a"
+                            + " letter or digit");
         }
         return text;
     }

@@ -41,7 +41,7 @@ public final class OldestRelease {
 
     private static Advice tooOld(String node, String release) {
         return Advice.of(
-                node + " runs " + release + ", and this release needs " + VERSION + " or newer",
+                node + " runs " + release + ", but this release requires " + VERSION + " or newer",
                 "upgrade all nodes to " + VERSION
                         + " first, or stop them all and start this release on their data");
     }

@@ -27,7 +27,8 @@ public final class Uuids {
      */
     public static UUID uuid(ByteString bytes) {
         if (bytes.size() != BYTES) {
-            throw new IllegalArgumentException("id of " + bytes.size() + " bytes, not " + BYTES);
+            throw new IllegalArgumentException(
+                    "invalid id: " + bytes.size() + " bytes instead of " + BYTES);
         }
         ByteBuffer words = bytes.asReadOnlyByteBuffer();
         return new UUID(words.getLong(), words.getLong());

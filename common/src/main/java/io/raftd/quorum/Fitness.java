@@ -7,10 +7,10 @@ public enum Fitness {
     DISK_STALLED("has a stalled disk"),
     /** The leader also sees a member like this if its repair of lost files is stuck. */
     DISK_FULL("has a full or unusable disk"),
-    SILENT("does not answer the leader"),
+    SILENT("is not answering the leader"),
     REBUILDING("is rebuilding its log"),
     /** It answers the leader, but stores nothing of what it lacks. */
-    STALLED("does not store new entries"),
+    STALLED("is not storing new entries"),
     LAGGING("has not caught up"),
     /** It stores new entries, but could not start again. */
     FILES_LOST("has lost files"),

@@ -10,8 +10,8 @@ public final class CopyAdvice {
         return new Advice(
                 "this " + id + " is a copy of the node that runs at " + original,
                 List.of(
-                        Step.of("to make it a cluster of its own, stop all copies, and run"
-                                + " on one:"),
+                        Step.of("to make it a separate cluster, stop all copies, and run on"
+                                + " one of them:"),
                         Step.run("snapshot", "save", "copy.snap", "--data-dir", "DIR"),
                         Step.run(
                                 List.of("snapshot", "restore", "copy.snap", "--data-dir", "NEW"),

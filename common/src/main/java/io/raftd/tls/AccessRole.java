@@ -28,7 +28,7 @@ public enum AccessRole {
             }
         }
         throw new InvalidInputException(
-                "'" + text + "' is not a role", Phrases.or(List.of(values())));
+                "'" + text + "' is not a valid role", Phrases.or(List.of(values())));
     }
 
     public boolean includes(AccessRole other) {

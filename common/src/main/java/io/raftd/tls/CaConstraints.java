@@ -28,8 +28,8 @@ final class CaConstraints {
         String start = Certificates.describe(leaf) + " comes from the CA '";
         for (X509Certificate ca : path.subList(1, path.size())) {
             if (!side.isAllowedBy(ca)) {
-                return start + Certificates.shortName(ca) + "', which may not certify a TLS "
-                        + side;
+                return start + Certificates.shortName(ca)
+                        + "', which is not allowed to certify a TLS " + side;
             }
         }
         String problem = ofAuthority(authority, path.subList(0, path.size() - 1));
@@ -41,7 +41,7 @@ final class CaConstraints {
         boolean[] usage = authority.getKeyUsage();
         if (authority.getVersion() >= 3 && authority.getBasicConstraints() < 0
                 || usage != null && !usage[KEY_CERT_SIGN]) {
-            return "which may not sign certificates";
+            return "which is not allowed to sign certificates";
         }
         if (authority.hasUnsupportedCriticalExtension()) {
             return "which has an unknown critical extension";

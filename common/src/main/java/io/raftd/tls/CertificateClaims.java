@@ -62,7 +62,8 @@ public record CertificateClaims(
         } catch (CertificateParsingException | IllegalArgumentException e) {
             throw new TlsException(
                     Certificates.describe(certificate) + " has an invalid name: " + e.getMessage(),
-                    "get one with a single URI raftd:node:ID or raftd:client:ROLE, or with none");
+                    "get a certificate with a single URI raftd:node:ID or"
+                            + " raftd:client:ROLE, or with none");
         }
     }
 

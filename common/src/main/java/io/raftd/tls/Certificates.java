@@ -120,12 +120,13 @@ public final class Certificates {
         if (CertificateClaims.of(certificate).isExternal()) {
             return new TlsException(
                     describe(certificate) + " does not list the host " + host,
-                    Step.of("see its hosts with:").command("tls", "show", "HOST:PORT"));
+                    Step.of("to list the certificate's hosts:")
+                            .command("tls", "show", "HOST:PORT"));
         }
         return new TlsException(
                 describe(certificate) + " does not belong to "
                         + (id == null ? "a node" : "node " + id),
-                Step.of("give each node its own:")
+                Step.of("give each node its own certificate:")
                         .command("tls", "node", "DIR", (id == null ? "ID" : id) + "=HOST:PORT"));
     }
 }

@@ -53,7 +53,8 @@ public final class Pem {
     public static Pem read(Path file) throws TlsException {
         if (file.toString().contains("-----")) {
             throw new TlsException(
-                    "the content of a PEM file was given as its name", "pass the path of the file");
+                    "expected the path of a PEM file, but got its content",
+                    "pass the path of the file");
         }
         try (InputStream in = Files.newInputStream(file)) {
             return read(in, file.toString());
@@ -99,7 +100,7 @@ public final class Pem {
         }
         if (certificates.isEmpty() && text.contains(KEY + "-----")) {
             throw new TlsException(
-                    file + " holds a private key, not a certificate",
+                    file + " contains a private key, not a certificate",
                     "use the certificate file, which is usually named " + TlsFiles.CERTIFICATE);
         }
         if (certificates.isEmpty()) {
@@ -132,14 +133,14 @@ public final class Pem {
             }
             if (keys.isEmpty()) {
                 throw new TlsException(
-                        file + " holds no " + algorithm + " private key", COPY_AGAIN);
+                        file + " contains no " + algorithm + " private key", COPY_AGAIN);
             }
             return KeyFactory.getInstance(algorithm)
                     .generatePrivate(new PKCS8EncodedKeySpec(keys.getFirst()));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             // The cause is left out, because its message may quote the key.
             throw new TlsException(
-                    file + " holds no valid " + algorithm + " private key", COPY_AGAIN);
+                    file + " contains no valid " + algorithm + " private key", COPY_AGAIN);
         }
     }
 

@@ -83,7 +83,7 @@ public final class TlsCredentials {
     public void checkKey() throws TlsException {
         if (own != null && !own.isPair()) {
             throw new TlsException(
-                    files.key() + " is not the key of " + own,
+                    files.key() + " does not match " + own,
                     "copy the certificate and its key together");
         }
     }

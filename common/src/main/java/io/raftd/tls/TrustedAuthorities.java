@@ -86,11 +86,11 @@ public record TrustedAuthorities(List<X509Certificate> certificates, String orig
         boolean signs = leaf.getKeyUsage() == null || leaf.getKeyUsage()[0];
         if (!signs || !side.isAllowedBy(leaf)) {
             throw new TlsException(
-                    Certificates.describe(leaf) + " is not meant for a TLS " + side,
+                    Certificates.describe(leaf) + " is not valid for a TLS " + side,
                     signs
-                            ? "a node needs the usages serverAuth and clientAuth,"
-                                    + " a client clientAuth"
-                            : "get one with the key usage digitalSignature");
+                            ? "a node needs the usages serverAuth and clientAuth, and a client"
+                                    + " needs clientAuth"
+                            : "get a certificate with the key usage digitalSignature");
         }
     }
 
@@ -124,7 +124,8 @@ public record TrustedAuthorities(List<X509Certificate> certificates, String orig
             // The JDK fails like this on a URI without a host under a constraint on URIs.
             throw invalid(
                     chain.getFirst(),
-                    new CertPathValidatorException("Java cannot check its chain: " + e));
+                    new CertPathValidatorException(
+                            "Java cannot verify the certificate chain: " + e));
         }
         checkDates(path.get(length), now);
         String violation = CaConstraints.violation(path, side);
@@ -142,7 +143,7 @@ public record TrustedAuthorities(List<X509Certificate> certificates, String orig
                         + (unknown
                                 ? " is not signed by a CA in " + origin
                                 : " is invalid: " + cause.getMessage()),
-                "use certificates of one CA, and compare them with: raftctl tls show DIR");
+                "use certificates from the same CA, and compare them with: raftctl tls show DIR");
     }
 
     private X509Certificate validate(List<X509Certificate> path, Instant now)

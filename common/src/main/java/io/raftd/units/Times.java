@@ -51,7 +51,7 @@ public final class Times {
             return parseNormalized(time, now);
         } catch (DateTimeException | InvalidInputException e) {
             throw new InvalidInputException(
-                    "'" + text + "' is not a time", "24h or " + now.truncatedTo(DAYS));
+                    "'" + text + "' is not a valid time", "24h or " + now.truncatedTo(DAYS));
         }
     }
 

@@ -234,7 +234,8 @@ class ClusterClientTest {
         n1.script((request, body, exchange) -> exchange.hangUp());
         Outcome outcome = client(SHORT, n1.endpoint()).put(KEY, VALUE);
         assertThat(outcome.code()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
-        assertThat(outcome.message()).contains("no result within 1 s", "closed before the answer");
+        assertThat(outcome.message())
+                .contains("no result within 1 s", "closed before an answer arrived");
         assertThat(n1.requests).hasSizeGreaterThan(1);
         assertThat(n1.requests).extracting(r -> r.getSession().getSequence()).containsOnly(1L);
     }
@@ -406,7 +407,7 @@ class ClusterClientTest {
         n1.welcome(welcome(n1).setMaxRequestBytes(1000));
         Outcome outcome = client(LONG, n1.endpoint()).put(KEY, ByteString.copyFrom(new byte[1001]));
         assertThat(outcome.code()).isEqualTo(ErrorCode.TOO_LARGE);
-        assertThat(outcome.message()).contains("larger than 1000 B");
+        assertThat(outcome.message()).contains("exceed the limit of 1000 B");
         assertThat(n1.requests).isEmpty();
     }
 
@@ -423,7 +424,8 @@ class ClusterClientTest {
         }
         Outcome outcome = client(LONG, n1.endpoint()).call(request.build(), ByteString.EMPTY);
         assertThat(outcome.code()).isEqualTo(ErrorCode.TOO_LARGE);
-        assertThat(outcome.message()).startsWith("the transaction is larger than 1000 B; next: ");
+        assertThat(outcome.message())
+                .startsWith("the transaction exceeds the limit of 1000 B; next: ");
     }
 
     @Test

@@ -274,7 +274,8 @@ class ScriptedCoordinationTest {
                         () -> client.async().put(Bytes.of("k"), value))
                 .limit(AsyncClient.MAX_PENDING_BYTES >> 20)
                 .toList();
-        assertThatThrownBy(() -> client.put("k", "v")).hasMessageContaining("of pending requests");
+        assertThatThrownBy(() -> client.put("k", "v"))
+                .hasMessageContaining("too many pending requests");
         client.close();
         puts.forEach(
                 put -> assertThatThrownBy(put::join).hasRootCauseMessage("the client is closed"));

@@ -49,6 +49,6 @@ class TextFileTest {
     @Test
     void namesTheLineThatUsesAnOldCodePage() {
         assertThatThrownBy(saved("a\ngröße\n", "windows-1252")::readAll)
-                .hasMessage("f:2: the line is not UTF-8 text");
+                .hasMessage("f:2: the line is not valid UTF-8 text");
     }
 }

@@ -37,17 +37,17 @@ class EndpointTest {
                 ":7001|has no host|127.0.0.1:7001",
                 "7002|has no host|127.0.0.1:7002",
                 "a:|has no port|a:7001",
-                "a:0|outside 1 to 65535|HOST:PORT",
-                "a:65536|outside 1 to 65535|HOST:PORT",
-                "a:99999999999999999999|outside 1 to 65535|HOST:PORT",
+                "a:0|outside the range 1 to 65535|HOST:PORT",
+                "a:65536|outside the range 1 to 65535|HOST:PORT",
+                "a:99999999999999999999|outside the range 1 to 65535|HOST:PORT",
                 "a:-1|not a number|HOST:PORT",
                 "a:70 01|not a single address|HOST:PORT",
                 "a:http|not a number|HOST:PORT",
                 "::1:7001|more than one colon|[::1]:7001",
                 "ftp://a:7001|is a URL, not HOST:PORT|a:7001",
                 "http://a:7001/v3|is a URL, not HOST:PORT|a:7001",
-                "[]:7001|no IPv6 address|[::1]:7001",
-                "[a]:7001|no IPv6 address|[::1]:7001",
+                "[]:7001|invalid IPv6 address|[::1]:7001",
+                "[a]:7001|invalid IPv6 address|[::1]:7001",
                 "[::1:7001|more than one colon|[::1]:7001",
                 "a b:7001|not a single address|HOST:PORT",
                 "a/b:7001|invalid host name|HOST:PORT"
@@ -78,7 +78,7 @@ class EndpointTest {
     void limitsTheLengthOfAStoredAddress() {
         assertThat(Endpoint.parseStored("h".repeat(253) + ":1").port()).isEqualTo(1);
         assertThatThrownBy(() -> Endpoint.parseStored("h".repeat(253) + ":10"))
-                .hasMessage("the address has 256 characters; the limit is 255");
+                .hasMessage("the address is too long: 256 characters; the limit is 255");
     }
 
     @ParameterizedTest

@@ -105,13 +105,23 @@ class FrameTest {
     @ValueSource(ints = {0, 2, 0xff})
     void otherVersionsAreAMismatch(int version) {
         int word = (word() & 0xffff00ff) | version << 8;
-        refused("frame of version " + version + "; only version 1", ErrorCode.MISMATCH, word, 0, 0);
+        refused(
+                "unsupported frame version " + version + "; only version 1",
+                ErrorCode.MISMATCH,
+                word,
+                0,
+                0);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 8, 0xff})
     void otherKindsAreInvalid(int kind) {
-        refused("unknown kind " + kind, ErrorCode.INVALID, (word() & 0xffffff00) | kind, 0, 0);
+        refused(
+                "unknown frame kind " + kind,
+                ErrorCode.INVALID,
+                (word() & 0xffffff00) | kind,
+                0,
+                0);
     }
 
     @ParameterizedTest

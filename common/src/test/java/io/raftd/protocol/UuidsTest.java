@@ -30,6 +30,6 @@ class UuidsTest {
     void rejectsOtherLengths(int length) {
         assertThatThrownBy(() -> Uuids.uuid(ByteString.copyFrom(new byte[length])))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("id of " + length + " bytes, not 16");
+                .hasMessage("invalid id: " + length + " bytes instead of 16");
     }
 }

@@ -48,7 +48,7 @@ class TrustedAuthoritiesTest {
     @Test
     void clientCannotActAsServerOrNode() {
         CertifiedKey admin = ca.issue("n1", CertificateClaims.ofClient(AccessRole.ADMIN, ""), YEAR);
-        assertRejected(admin.chain(), Side.SERVER, "is not meant for a TLS server");
+        assertRejected(admin.chain(), Side.SERVER, "is not valid for a TLS server");
         assertThatThrownBy(() -> Certificates.checkNode(admin.certificate(), "n1", "n1"))
                 .hasMessageContaining("does not belong to node n1");
     }

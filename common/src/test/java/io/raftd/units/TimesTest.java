@@ -48,7 +48,7 @@ class TimesTest {
             })
     void rejectsInvalidAndAmbiguousTimes(String text) {
         var error = catchThrowableOfType(InvalidInputException.class, () -> Times.parse(text, NOW));
-        assertThat(error).hasMessage("'" + text + "' is not a time");
+        assertThat(error).hasMessage("'" + text + "' is not a valid time");
         assertThat(error.next()).isEqualTo("24h or 2027-03-13T00:00:00Z");
     }
 

@@ -333,7 +333,7 @@ class RecordingTest {
                 StandardCharsets.ISO_8859_1);
         try (RecordingReader recording = RecordingReader.open(file)) {
             assertThat(all(recording)).hasSize(1);
-            assertThat(recording.error()).hasMessage(file + ":3: the line is not UTF-8 text");
+            assertThat(recording.error()).hasMessage(file + ":3: the line is not valid UTF-8 text");
         }
     }
 

@@ -78,7 +78,7 @@ class EndpointsIT {
                 Map.of("RAFTCTL_JAVA_OPTS", "-Djava.net.preferIPv4Stack=true"),
                 List.of("kv", "get", "k", "-e", "[::1]:7001", "--timeout", "1s"));
         assertThat(ended.exit()).as("%s", ended).isEqualTo(3);
-        assertThat(ended.err()).contains("[::1]:7001", "this machine has no IPv6");
+        assertThat(ended.err()).contains("[::1]:7001", "this machine does not support IPv6");
     }
 
     /** A port on which connection attempts hang, because its accept queue is full. */

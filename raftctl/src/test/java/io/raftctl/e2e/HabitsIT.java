@@ -85,7 +85,7 @@ class HabitsIT {
         out("tls init " + pki + " n1=127.0.0.1:1");
         String certificates = out("tls show " + pki + " -o json");
         assertThat(out("tls renew " + pki + " --days 5 --dry-run")).startsWith("Would renew");
-        assertThat(out("tls rotate-ca " + pki + " --dry-run")).startsWith("Would take step 1");
+        assertThat(out("tls rotate-ca " + pki + " --dry-run")).startsWith("Would perform step 1");
         assertThat(out("tls show " + pki + " -o json")).isEqualTo(certificates);
     }
 

@@ -71,7 +71,7 @@ class LocalClientIT {
     @Test
     @Tag("gate")
     void checkObjectsToWhatWouldFail() throws IOException {
-        assertCheck("", 0, "warning: raftctl on this machine", "not meant for a TLS client");
+        assertCheck("", 0, "warning: raftctl on this machine", "not valid for a TLS client");
         assertCheck(BACKUP, 2, "next: add --local-tls DIR");
         assertCheck(LOCAL, 0, "ok: certificate in " + dir + "/local for raftctl");
         assertCheck(LOCAL + BACKUP, 2, "may not read all keys");

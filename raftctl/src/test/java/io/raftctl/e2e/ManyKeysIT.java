@@ -40,7 +40,7 @@ class ManyKeysIT {
         assertThat(cli.stdin(lines(700, "b".repeat(3000)))
                         .run("kv", "import", "-y")
                         .out())
-                .contains("400 created, 300 replaced, 0 already equal");
+                .contains("400 created, 300 replaced, 0 unchanged");
     }
 
     @Test
@@ -49,7 +49,7 @@ class ManyKeysIT {
         cluster.look("kv", "put", "k249", "v249");
         cluster.look("kv", "put", "k3199", "other");
         assertThat(cli.run("kv", "import", "-y").out())
-                .contains("3298 created, 1 replaced, 1 already equal");
+                .contains("3298 created, 1 replaced, 1 unchanged");
     }
 
     @Test

@@ -46,7 +46,7 @@ class OwnedByAScriptIT extends ScriptedNode {
     @Test
     void nodeOfAnOldReleaseIsRefusedButCanBeStopped() {
         succeed(start + "; grep -v ^settings n1/.raftd >note; cat note >n1/.raftd");
-        assertFails(start, 64, "n1 runs an old raftd, and this release needs 2.0.0 or newer");
+        assertFails(start, 64, "n1 runs an old raftd, but this release requires 2.0.0 or newer");
         succeed("raftd stop --data n1");
         succeed(start);
     }
@@ -137,7 +137,7 @@ class OwnedByAScriptIT extends ScriptedNode {
     void restartMovesNoNodeToAnotherDirectory() {
         String byFile = restart.replace("--data n1", "--config a.toml");
         succeed("echo 'data = \"n1\"' >a.toml; " + byFile);
-        assertFails("echo 'data = \"new\"' >a.toml; " + byFile, 64, "is not in " + dir + "/new");
+        assertFails("echo 'data = \"new\"' >a.toml; " + byFile, 64, "is not " + dir + "/new");
     }
 
     @Test

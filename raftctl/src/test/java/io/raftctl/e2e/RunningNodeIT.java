@@ -146,7 +146,7 @@ class RunningNodeIT extends ScriptedNode {
     @Test
     void nodeThatHasLostItsFileAndItsDataIsStoppedOnlyByForce() {
         succeed(start + " --config a.toml && raftctl kv put precious 1 --timeout 50s");
-        assertFails("rm -r a.toml n1; " + STOP, 64, "may have the last copy");
+        assertFails("rm -r a.toml n1; " + STOP, 64, "may hold the last copy");
         assertThat(succeed(STOP + " --force").out()).startsWith("stopped process");
     }
 
@@ -166,7 +166,7 @@ class RunningNodeIT extends ScriptedNode {
         succeed("sed -i '/^data/s,n1,other/n2,' a.toml; " + STOP);
 
         assertThat(nodes()).containsExactly(other);
-        assertFails(STOP, 64, "is for n1, but n2 runs on");
+        assertFails(STOP, 64, "is for n1, but n2 is running on");
     }
 
     @Test
@@ -174,7 +174,7 @@ class RunningNodeIT extends ScriptedNode {
         succeed(start + " --config a.toml");
         long other = startAnother("--config ../a.toml --data ../n2");
 
-        assertThat(succeed(STOP + " && " + STOP).out()).contains("stopped", "no node runs");
+        assertThat(succeed(STOP + " && " + STOP).out()).contains("stopped", "no node is running");
         assertFails("echo bogus >>a.toml; " + STOP, 2, "--data ");
 
         assertThat(nodes()).containsExactly(other);
@@ -214,7 +214,7 @@ class RunningNodeIT extends ScriptedNode {
     void descriptorIsNotTheSameFileInAnotherProcess() {
         succeed(start + " --config /dev/fd/7 7<a.toml; echo 'data = \"d\"' >b.toml");
         assertThat(succeed("raftd stop --config /dev/fd/7 7<b.toml").out())
-                .startsWith("no node runs");
+                .startsWith("no node is running");
     }
 
     @Test
@@ -255,14 +255,14 @@ class RunningNodeIT extends ScriptedNode {
      */
     private void assertStopFindsNoNode(String file) {
         String stop = "ln -s %s %s; raftd stop --config %2$s".formatted(file, dir.getFileName());
-        assertThat(succeed(stop).out()).startsWith("no node runs");
+        assertThat(succeed(stop).out()).startsWith("no node is running");
     }
 
     /** Asserts that the command fails, leaves the one node running, and names it. */
     private void assertOnlyMentioned(String stop) {
         Ended ended = run(stop);
         assertThat(ended.exit()).isEqualTo(2);
-        assertThat(ended.err()).contains("no node runs").containsPattern(mention());
+        assertThat(ended.err()).contains("no node is running").containsPattern(mention());
     }
 
     /** Returns a pattern, because the nodes of other tests may be named beside this one. */
@@ -300,7 +300,7 @@ class RunningNodeIT extends ScriptedNode {
         succeed(start + " --config a.toml");
         assertThat(succeed("raftd reload --pid $(cat pid)").out()).isEqualTo("n1 has reloaded\n");
         assertFails("echo bogus >>a.toml; raftd reload --pid $(cat pid)", 6, "not reloaded");
-        assertFails("raftd reload --pid $$", 7, "no node runs as process");
-        assertFails("raftd reload --pid pid", 2, "is not a process id");
+        assertFails("raftd reload --pid $$", 7, "no node is running as process");
+        assertFails("raftd reload --pid pid", 2, "is not a valid process id");
     }
 }

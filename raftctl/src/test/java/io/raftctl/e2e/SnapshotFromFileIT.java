@@ -173,7 +173,7 @@ class SnapshotFromFileIT {
             String error =
                     cluster.inside("snapshot", "install", "n2", "--from", file).err();
             small.kill();
-            assertThat(error).contains("would use up the disk's reserve");
+            assertThat(error).contains("would use up the disk's reserved space");
         }
     }
 

@@ -39,7 +39,7 @@ class StartStopIT extends ScriptedNode {
     @Test
     @Tag("smoke")
     void bothCanBeRepeated() {
-        assertThat(succeed(node + " stop").out()).contains("no node runs", "does not exist");
+        assertThat(succeed(node + " stop").out()).contains("no node is running", "does not exist");
         String both = succeed(start + " & " + start + " && wait $!").out();
         List<Long> pids = nodes();
         assertThat(pids).hasSize(1);
@@ -51,7 +51,8 @@ class StartStopIT extends ScriptedNode {
                         .out())
                 .startsWith("stopped process " + pids.get(0));
         assertThat(nodes()).isEmpty();
-        assertThat(succeed(node + " stop").out()).isEqualTo("no node runs on " + dir + "/n1\n");
+        assertThat(succeed(node + " stop").out())
+                .isEqualTo("no node is running on " + dir + "/n1\n");
     }
 
     @Test
@@ -59,7 +60,7 @@ class StartStopIT extends ScriptedNode {
         String status = "raftd status --data $PWD/n1 --pid-file pid";
         String reload = "raftd reload --data n1";
         assertThat(succeed(status + " || echo $?").out()).endsWith("exist\n3\n");
-        assertFails(reload, 7, "no node runs");
+        assertFails(reload, 7, "no node is running");
         succeed("echo 'leader-priority = 10' >a.toml; " + start + " --config a.toml");
         assertThat(succeed(status).out()).startsWith("n1 at " + address + " runs as process");
 
@@ -129,15 +130,15 @@ class StartStopIT extends ScriptedNode {
                 .contains("already runs as process " + nodes().get(0));
         assertThat(succeed(forge + STOP).out()).startsWith("stopped");
         assertThat(nodes()).isEmpty();
-        assertThat(succeed(forge + STOP).out()).startsWith("no node runs");
+        assertThat(succeed(forge + STOP).out()).startsWith("no node is running");
     }
 
     @Test
     void nodeThatCannotBeStoppedIsAFailure() {
         succeed(start + " && kill -STOP $(cat pid)");
         succeed("until grep -q '^State:.T' /proc/$(cat pid)/status; do sleep 0.01; done");
-        assertFails(STOP, 64, "is frozen");
-        assertFails(start, 64, "is frozen");
+        assertFails(STOP, 64, "is suspended");
+        assertFails(start, 64, "is suspended");
         succeed("kill -CONT $(cat pid); raftctl kv put key value --timeout 50s");
         succeed("sed 's/^READY   /STOPPING/' n1/.raftd >note; cat note >n1/.raftd");
         assertFails(STOP + " --timeout 200ms", 64, "still holds");
@@ -179,7 +180,7 @@ class StartStopIT extends ScriptedNode {
                 + start.replace("--data n1", "--data srv/n1")
                 + " && raftctl kv put precious 1 --timeout 50s");
         run(accident + "; raftctl kv put during 1 --timeout 2s");
-        assertFails("raftd stop --data srv/n1", 64, "still runs");
+        assertFails("raftd stop --data srv/n1", 64, "was not stopped");
         await().atMost(ProcessCluster.BOUND)
                 .untilAsserted(() -> assertThat(run("raftctl doctor").out())
                         .contains(advice)
@@ -197,7 +198,7 @@ class StartStopIT extends ScriptedNode {
                         + " --securebits +no_setuid_fixup ";
         assertFails(reader + STOP, 64, "no permission to signal process " + nodes().get(0));
         assertFails(reader + start.replaceFirst("start", "restart"), 64, "runs as another user");
-        assertFails("unshare --pid --fork --mount-proc " + STOP, 64, "cannot be seen from here");
+        assertFails("unshare --pid --fork --mount-proc " + STOP, 64, "is not visible from here");
     }
 
     @ParameterizedTest
@@ -233,7 +234,10 @@ class StartStopIT extends ScriptedNode {
             assertThat(first.tryLock(DirectoryLock.LOCKED_BYTES, 1, false)).isNotNull();
             assertFails(STOP + " --timeout 1s", 64, "still holds");
         }
-        assertFails("mkdir copy; ln n1/.raftd copy; raftd stop --data copy", 64, "has hard links");
+        assertFails(
+                "mkdir copy; ln n1/.raftd copy; raftd stop --data copy",
+                64,
+                "shares hard-linked files");
         assertThat(log).content().doesNotContain("stopping");
         succeed(STOP);
     }
@@ -259,8 +263,7 @@ class StartStopIT extends ScriptedNode {
     void filesWithAnotherUseAreRefused() {
         succeed("mkfifo pipe; printf '#\\n#\\n' >notes");
         assertFails(start + " --ready-file notes", 2, "would be overwritten");
-        assertFails(
-                start + " --config notes --endpoints-file notes", 2, "also the file of --config");
+        assertFails(start + " --config notes --endpoints-file notes", 2, "also used for --config");
         assertFails(start + " --ready-file n1/lock", 2, "collide with the node's data");
         assertFails(
                 "echo secret >key; ln -s key link; " + start + " --endpoints-file link",

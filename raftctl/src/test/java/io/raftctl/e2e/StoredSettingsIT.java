@@ -122,7 +122,7 @@ class StoredSettingsIT extends ScriptedNode {
     void neverDropsAProtection() {
         succeed("raftctl tls init pki n1=" + address + "; echo 'tls = \"pki/n1\"' >n1.toml");
         succeed(start + " --config n1.toml --insecure && " + STOP + "; : >n1.toml");
-        assertFails(SHORT, 2, "the node ran with TLS");
+        assertFails(SHORT, 2, "the node last ran with TLS");
         succeed("rm n1.toml");
         assertFails(SHORT, 2, "cannot read " + dir + "/n1.toml");
 
@@ -145,7 +145,7 @@ class StoredSettingsIT extends ScriptedNode {
         String secret = "RAFTD_JAVA_OPTS=\"$RAFTD_JAVA_OPTS -Dstore.password=hunter2\" ";
         succeed(secret + start + " && " + STOP);
         assertThat(dir.resolve("n1/.last-start")).content().doesNotContain("hunter2");
-        assertFails(SHORT, 2, "-Dstore.password holds a secret");
+        assertFails(SHORT, 2, "-Dstore.password contains a secret");
         succeed(secret + SHORT);
         assertThat(commandLine()).contains("hunter2");
     }

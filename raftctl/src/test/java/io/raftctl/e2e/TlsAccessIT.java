@@ -78,7 +78,7 @@ class TlsAccessIT {
                         "has expired",
                         "deny list",
                         "sent none",
-                        "is plain");
+                        "is unencrypted");
         String keyText = Files.readAllLines(directory.resolve("n1/tls.key")).get(2);
         assertThat(daemons.get("n1").stderr())
                 .contains("requires TLS")
@@ -183,7 +183,7 @@ class TlsAccessIT {
                 cluster.pki().resolve("admin/tls.crt"),
                 files.resolve("tls.crt"),
                 StandardCopyOption.REPLACE_EXISTING);
-        assertDenied(stranger, "kv put k v", "is not the key of certificate 'admin'");
+        assertDenied(stranger, "kv put k v", "does not match certificate 'admin'");
         Files.writeString(files.resolve("ca.crt"), Pem.encode(otherCa.signer().chain()));
         assertDenied(stranger, "kv put k v", "certificate 'n", "not signed by a CA in " + files);
         assertThat(cluster.as("n2").inside("kv", "get", "k").exit()).isEqualTo(7);

@@ -91,7 +91,7 @@ class TlsLifecycleIT {
                 directory.resolve("n1/tls.key"),
                 StandardCopyOption.REPLACE_EXISTING);
         daemons.get("n1").signal("HUP");
-        awaitDegraded(cluster, "CERTIFICATE_UNUSABLE", "is not the key of", "3 of 3 voters up");
+        awaitDegraded(cluster, "CERTIFICATE_UNUSABLE", "does not match", "3 of 3 voters up");
 
         for (String id : SecuredCluster.IDS) {
             cluster.issue(

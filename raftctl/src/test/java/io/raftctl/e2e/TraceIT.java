@@ -30,7 +30,7 @@ class TraceIT {
         daemons.awaitHealthy();
         daemons.look("leader", "transfer", "n1");
         assertThat(daemons.inside("trace", "show").err())
-                .contains("n1 has no step times for any write");
+                .contains("n1 has no step timings for any write");
         daemons.look("trace", "put", "warm", "up", "--wait", "30s");
 
         inject("n3", Faults.newBuilder().setForceDelayMs(DELAY_MS));

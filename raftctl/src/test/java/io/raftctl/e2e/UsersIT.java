@@ -33,7 +33,7 @@ class UsersIT {
         user add root --no-password                      | 0 | Added the user root
         user add root --no-password                      | 0 | unchanged
         auth enable -y                                   | 6 | locked out
-        user passwd root                                 | 2 | no terminal
+        user passwd root                                 | 2 | without a terminal
         user passwd root --new-password-file DIR/root    | 0 | Changed
         user add app:one --dry-run                       | 0 | Would add the user app
         user get app                                     | 7 | no user 'app'

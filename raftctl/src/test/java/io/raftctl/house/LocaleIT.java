@@ -65,7 +65,7 @@ class LocaleIT {
                 program raftd check --config Größe.toml | grep -o '(1)/Müller will be'
                 program raftctl shell -f Befehle-ä.txt
                 program raftd check --id n1 --listen 127.0.0.1:1 --join 127.0.0.1:2 \\
-                    --data Daten 2>&1 | grep -o '/.*/Daten has no data, but .*fung (1)/Daten has'
+                    --data Daten 2>&1 | grep -o '/.*/Daten contains no .*fung (1)/Daten does'
             done
             """;
 
@@ -91,8 +91,8 @@ class LocaleIT {
                 .hasSize(9)
                 .allMatch(line -> line.endsWith("/Müller will be")
                         || line.startsWith("raftctl ")
-                        || line.endsWith("/Überprüfung (1)/Daten has no data, but " + temp
-                                + "/??berpr??fung (1)/Daten has"));
+                        || line.endsWith("/Überprüfung (1)/Daten contains no data, while " + temp
+                                + "/??berpr??fung (1)/Daten does"));
     }
 
     private List<String> run(String script) throws IOException {

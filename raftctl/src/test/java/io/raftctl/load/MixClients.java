@@ -238,7 +238,7 @@ final class MixClients implements AutoCloseable {
     private boolean mayBeRefused(Throwable failure) {
         String text = failure.toString();
         return mix.crowds().stream().anyMatch(Crowd::isFlood)
-                && (text.contains("too many requests") || text.contains("arrives too slowly"));
+                && (text.contains("too many requests") || text.contains("is arriving too slowly"));
     }
 
     private Executable timed(String kind, int bytes, Executable action) {

@@ -445,14 +445,15 @@ class MemberAddCommandTest {
         refused(
                 cluster.cli().run("member", "add", "n2", n4.address()),
                 6,
-                "n2 is a member at " + cluster.node(2).address() + ", not at " + n4.address(),
+                "n2 is already a member at " + cluster.node(2).address() + ", not at "
+                        + n4.address(),
                 "raftctl member update n2 " + n4.address());
         Result same = cluster.cli().run("member", "add", "n2", cluster.node(2).address());
         assertThat(same.out()).isEqualTo("unchanged\n");
         refused(
                 cluster.cli().run("member", "add", "n2", cluster.node(2).address(), "--learner"),
                 6,
-                "n2 is a voter already",
+                "n2 is already a voter",
                 "raftctl member demote n2");
     }
 
@@ -460,7 +461,7 @@ class MemberAddCommandTest {
     void refusesAddressOfStoppedMember() {
         String address = cluster.node(3).address();
         cluster.node(3).close();
-        refused(cluster.cli().run(words(address)), 6, "is the address of n3 already");
+        refused(cluster.cli().run(words(address)), 6, "is already used by n3");
     }
 
     @Test
@@ -477,7 +478,7 @@ class MemberAddCommandTest {
         refused(
                 cluster.cli().run(words(cluster.node(2).address())),
                 6,
-                cluster.node(2).address() + " is the address of n2 already");
+                cluster.node(2).address() + " is already used by n2");
     }
 
     @Test
@@ -516,7 +517,7 @@ class MemberAddCommandTest {
         "-n,127.0.0.1:7004,is not a valid node id",
         "n/4,127.0.0.1:7004,is not a valid node id",
         "n4,here,has no port",
-        "n4,here:0,port outside 1 to 65535"
+        "n4,here:0,port outside the range 1 to 65535"
     })
     void invalidIdOrAddressIsUsageError(String id, String address, String message) {
         Result result = cluster.cli().run("member", "add", "--", id, address);

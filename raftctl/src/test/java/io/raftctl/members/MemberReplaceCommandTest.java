@@ -148,7 +148,7 @@ class MemberReplaceCommandTest {
         refused(
                 cluster.cli().run("member", "remove", "n3", "-y"),
                 6,
-                "n3 is the id of two members");
+                "n3 is ambiguous, because two members");
         assertThat(cluster.cli().run("member", "remove", "n3/6e657720", "-y").exit())
                 .isZero();
         assertThat(cluster.members(false)).isEmpty();
@@ -208,7 +208,7 @@ class MemberReplaceCommandTest {
         refused(
                 replace("n3", "n4", "127.0.0.1:1"),
                 6,
-                "n4 is a member at " + n4.address() + ", not at 127.0.0.1:1");
+                "n4 is already a member at " + n4.address() + ", not at 127.0.0.1:1");
     }
 
     @Test

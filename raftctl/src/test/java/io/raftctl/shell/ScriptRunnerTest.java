@@ -141,7 +141,7 @@ class ScriptRunnerTest {
         Result result = new Cli().run("shell", "-f", script.toString());
         assertThat(result.exit()).isEqualTo(2);
         assertThat(result.err())
-                .isEqualTo("raftctl: " + script + ":2: the line is not UTF-8 text\n"
+                .isEqualTo("raftctl: " + script + ":2: the line is not valid UTF-8 text\n"
                         + "  next: save the file as UTF-8\n");
     }
 

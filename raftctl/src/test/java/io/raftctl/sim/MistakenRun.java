@@ -245,7 +245,7 @@ final class MistakenRun {
             Workstation.Result result =
                     raftctl.run((command + " -e " + String.join(",", addresses)).split(" ", -1));
             Violation.unless(
-                    result.exit() != 0 && result.json().toString().contains("a cluster of its own"),
+                    result.exit() != 0 && result.json().toString().contains("a separate cluster"),
                     "A copy passes for the original: %s",
                     result);
         }

@@ -56,7 +56,7 @@ record Storm(List<Endpoint> nodes, Random random, Map<String, Integer> outcomes)
     /** What the cause of a refusal for lack of a resource must say: which one. */
     private static final Pattern LIMIT = Pattern.compile(
             "too many (requests|watches): .+ of .+ are in use|too many (forwarded )?writes"
-                    + "|too many answers|waited too long for its turn|state is full"
+                    + "|too many answers|waited too long in the queue|state is (full|near)"
                     + "|disk of the leader|still applying its log|being handed over"
                     + "|memory for open reads|transactions over many keys");
 
@@ -97,7 +97,7 @@ record Storm(List<Endpoint> nodes, Random random, Map<String, Integer> outcomes)
                 missing.isEmpty() || random.nextInt(4) > 0 ? List.of(Step.values()) : missing;
         String outcome = attempt(steps.get(random.nextInt(steps.size())));
         // Otherwise the store would stay full, and hardly any large write would be applied.
-        if (outcome.contains("state is full")) {
+        if (outcome.contains("state is full") || outcome.contains("state is near")) {
             attempt(Step.DELETE_WITH_VALUES);
         }
     }

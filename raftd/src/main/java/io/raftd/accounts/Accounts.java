@@ -57,7 +57,8 @@ public final class Accounts {
         users.keySet().forEach(Accounts::checkName);
         roles.keySet().forEach(Accounts::checkName);
         if (!roles.values().stream().flatMap(List::stream).allMatch(Permission::isValid)) {
-            throw new IllegalArgumentException("a role has a permission for an empty range");
+            throw new IllegalArgumentException(
+                    "invalid role: one of its permissions covers an empty key range");
         }
         encoded = AccountsFormat.encode(this);
     }
@@ -67,7 +68,7 @@ public final class Accounts {
         int bytes = name.getBytes(UTF_8).length;
         if (bytes == 0 || bytes > MAX_NAME_BYTES) {
             throw new IllegalArgumentException(
-                    "the name has " + bytes + " bytes; it must have 1 to " + MAX_NAME_BYTES);
+                    "the name is " + bytes + " bytes long; it must be 1 to " + MAX_NAME_BYTES);
         }
     }
 

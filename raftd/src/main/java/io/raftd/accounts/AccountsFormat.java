@@ -83,7 +83,7 @@ public final class AccountsFormat {
             }
             return accounts;
         } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
-            throw new IllegalArgumentException("the users and roles are cut off or damaged", e);
+            throw new IllegalArgumentException("the users and roles are truncated or damaged", e);
         }
     }
 

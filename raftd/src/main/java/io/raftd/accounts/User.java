@@ -25,7 +25,7 @@ public record User(List<String> roles, String hash, long passwordSetAt) {
     public static void checkHash(String hash) {
         if (!hash.isEmpty() && !BCRYPT.matcher(hash).matches()) {
             throw new IllegalArgumentException(
-                    "the hash of a password must be bcrypt's, with a cost from 4 to 15");
+                    "a password hash must be a bcrypt hash with a cost from 4 to 15");
         }
     }
 

@@ -38,7 +38,7 @@ public final class RestoreSpace {
         return storedBytes <= limitBytes
                 ? null
                 : Advice.of(
-                        "the restore has " + Phrases.size(storedBytes)
+                        "the restore needs " + Phrases.size(storedBytes)
                                 + ", but the disks have space for only " + Phrases.size(limitBytes),
                         "give the nodes more disk space, or delete keys first");
     }

@@ -24,7 +24,8 @@ record BackupTable(Map<String, Object> values, Duration interval) {
     static BackupTable of(TomlValue table, String file) {
         if (table.content() != null) {
             throw new InvalidInputException(
-                            "backup must be a table", "write [backup], and below it dir = \"DIR\"")
+                            "backup must be a table",
+                            "add a [backup] section with the line dir = \"DIR\"")
                     .at(file + ":" + table.line());
         }
         Map<String, Object> values = new TreeMap<>();

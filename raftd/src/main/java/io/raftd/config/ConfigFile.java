@@ -84,7 +84,8 @@ public final class ConfigFile {
             if (Files.isDirectory(file)) {
                 throw ExitException.usage(
                         file + " is a directory, not a configuration file",
-                        "name the file in it, such as --config " + file.resolve("raftd.toml"));
+                        "specify the file in that directory, such as --config "
+                                + file.resolve("raftd.toml"));
             }
             throw ExitException.usage(
                     "cannot read " + file + ": " + FileProblem.reason(e),
@@ -181,8 +182,8 @@ public final class ConfigFile {
     private static Setting setting(String key, TomlValue value, String line) {
         if (line.startsWith("[")) {
             throw new InvalidInputException(
-                    "raftd has no table " + line,
-                    "remove this line, and name each key like its option in raftd --help");
+                    "unknown table " + line,
+                    "remove this line, and name each key after its option in raftd --help");
         }
         Matcher dotted = ASSIGNMENT.matcher(line);
         String typed = value.content() == null && dotted.matches() ? dotted.group(1) : key;
@@ -272,7 +273,9 @@ public final class ConfigFile {
         Setting setting = parts.matches() ? Setting.similarTo(parts.group(1)) : null;
         if (setting == null || line.endsWith("[")) {
             return new InvalidInputException(
-                    line.isEmpty() ? "a list or a string is not closed" : "invalid TOML: " + line,
+                    line.isEmpty()
+                            ? "a list or a string is missing its closing bracket or quote"
+                            : "invalid TOML: " + line,
                     "write each setting as key = \"value\" or key = [\"a\", \"b\"]");
         }
         String value = parts.group(3);

@@ -104,7 +104,8 @@ public record DaemonConfig(
                     autopilot,
                     Advice.of(
                             "--bootstrap " + mismatch + ", so it can only join an existing cluster",
-                            "for a new cluster, put " + self + " into the list of every node"));
+                            "for a new cluster, put " + self
+                                    + " in every node's --bootstrap list"));
         }
 
         static List<Endpoint> others(String id, List<Listed> bootstrap) {
@@ -272,7 +273,7 @@ public record DaemonConfig(
                 : Advice.of(
                         "--bootstrap lists " + id() + " at " + address(false)
                                 + ", but it listens on " + listen(),
-                        "correct one of them, unless the port is forwarded");
+                        "correct one of the two addresses, unless the port is forwarded");
     }
 
     /** Returns whether this is the node's id, or the name in its certificate. */
@@ -353,7 +354,8 @@ public record DaemonConfig(
         if (!NodeId.isValid(text)) {
             throw new InvalidInputException(
                     "'" + text + "' is not a valid zone",
-                    "use up to 63 of A-Z a-z 0-9 . _ - and start with a letter or digit");
+                    "use up to 63 characters from A-Z a-z 0-9 . _ - and start with a"
+                            + " letter or digit");
         }
         return text;
     }
@@ -370,7 +372,7 @@ public record DaemonConfig(
             throw ExitException.usage(
                     listen + " would be unencrypted",
                     "create certificates with raftctl tls init, and add --tls DIR",
-                    "on a trusted network, --insecure allows it");
+                    "on a trusted network, you can pass --insecure instead");
         }
         Endpoint given = options.find(Setting.ADVERTISE, DaemonConfig::address);
         if (given == null && host.isAnyLocalAddress()) {
@@ -404,7 +406,7 @@ public record DaemonConfig(
         if (given != null && !HostPort.same(given.toString(), listed)) {
             throw ExitException.usage(
                     "--bootstrap lists " + id + " at " + listed + ", but --advertise is " + given,
-                    "use the same address in both");
+                    "use the same address in both options");
         }
         return Endpoint.parse(listed);
     }
@@ -507,7 +509,7 @@ public record DaemonConfig(
         }
         if (members.size() > MAX_MEMBERS) {
             throw new InvalidInputException(
-                    members.size() + " nodes are too many", "list at most " + MAX_MEMBERS);
+                    "too many nodes: " + members.size(), "list at most " + MAX_MEMBERS);
         }
         return List.copyOf(members);
     }

@@ -91,6 +91,6 @@ public final class ExitException extends RuntimeException {
         return new ExitException(
                 ExitCode.CORRUPT,
                 "stopped without a complete data directory: " + loss,
-                "before you stop another node: raftctl doctor");
+                "before you stop another node, run: raftctl doctor");
     }
 }

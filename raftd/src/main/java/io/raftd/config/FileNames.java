@@ -34,7 +34,9 @@ final class FileNames {
     static Path parse(String text) {
         if (text.isEmpty() || text.equals("-")) {
             throw new InvalidInputException(
-                    text.isEmpty() ? "the path is empty" : "'-' is a stream, not a path",
+                    text.isEmpty()
+                            ? "the path is empty"
+                            : "'-' (stdin or stdout) cannot be used as this path",
                     TypedPath.FULL_PATH);
         }
         String whole = text.startsWith("/") ? text : System.getProperty("user.dir") + "/" + text;
@@ -59,7 +61,7 @@ final class FileNames {
             return path;
         } catch (InvalidPathException e) {
             throw new InvalidInputException(
-                    "'" + text + "' is not a path: " + e.getReason(), TypedPath.FULL_PATH);
+                    "'" + text + "' is not a valid path: " + e.getReason(), TypedPath.FULL_PATH);
         }
     }
 
@@ -113,7 +115,7 @@ final class FileNames {
             if (holdsData(other) && !holdsData(data)) {
                 throw new InvalidInputException(
                         "'" + typed + "' is relative to this file, and " + data
-                                + " has no data, but " + other + " has",
+                                + " contains no data, while " + other + " does",
                         "write data = \"" + other + "\", or for a new node \"" + data + "\"");
             }
         }

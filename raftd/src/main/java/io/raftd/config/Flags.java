@@ -69,10 +69,10 @@ public final class Flags {
     public enum Verb {
         /** The command line has no verb. */
         RUN("Run one node of a Raft cluster."),
-        START("Start the node in the background, unless it already runs."),
-        STOP("Stop the node of a data directory, and wait until it is gone."),
-        RESTART("Check the options, stop the node if it runs, and start it with them."),
-        STATUS("Report whether the node of a data directory runs: exit code 0, or 3 if not."),
+        START("Start the node in the background, unless it is already running."),
+        STOP("Stop the node of a data directory, and wait until it has exited."),
+        RESTART("Check the options, stop the node if it is running, and restart it with them."),
+        STATUS("Report whether the node of a data directory is running: exit code 0, or 3 if not."),
         RELOAD("Make the node of a data directory reread its configuration and TLS files."),
         CHECK("Check the configuration, directory, port, clock and disk.");
 
@@ -199,7 +199,7 @@ public final class Flags {
                         .hidden(verb.starts() || verb.isForRunningNode())
                         .arity("0")
                         .type(boolean.class)
-                        .description("Like `raftd start`, but fail if the node already runs.")
+                        .description("Like `raftd start`, but fail if the node is already running.")
                         .build());
         for (Setting setting : Setting.values()) {
             spec.addOption(option(setting)
@@ -255,8 +255,9 @@ public final class Flags {
             spec.addOption(OptionSpec.builder(TIMEOUT)
                     .paramLabel("DURATION")
                     .type(String.class)
-                    .description("Fail if the node has not " + (verb.stops() ? "ended" : "reloaded")
-                            + " by then. Default: " + DEFAULT_TIMEOUT)
+                    .description(
+                            "Fail if the node has not " + (verb.stops() ? "exited" : "reloaded")
+                                    + " within this time. Default: " + DEFAULT_TIMEOUT)
                     .build());
         }
     }
@@ -325,7 +326,7 @@ public final class Flags {
     private static boolean isJson(String format) {
         if (!format.equalsIgnoreCase("json") && !format.equalsIgnoreCase("text")) {
             throw ExitException.usage(
-                    OUTPUT + ": '" + format + "' is not a format", "use text or json");
+                    OUTPUT + ": '" + format + "' is not a supported format", "use text or json");
         }
         return format.equalsIgnoreCase("json");
     }
@@ -372,7 +373,8 @@ public final class Flags {
     private static @Nullable Long pid(@Nullable String text) {
         if (text != null && !text.matches("[1-9]\\d{0,8}")) {
             throw ExitException.usage(
-                    PID + ": '" + text + "' is not a process id", "pass a number, or --data DIR");
+                    PID + ": '" + text + "' is not a valid process id",
+                    "pass a number, or --data DIR");
         }
         return text == null ? null : Long.valueOf(text);
     }

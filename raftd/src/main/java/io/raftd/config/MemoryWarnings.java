@@ -46,7 +46,8 @@ public final class MemoryWarnings {
         if (containerLimit > 0 && heap + JVM_BYTES > containerLimit) {
             warnings.add(warning(
                     "the heap of " + node + ", " + Phrases.size(heap)
-                            + ", does not fit its memory limit of " + Phrases.size(containerLimit),
+                            + ", does not fit within its memory limit of "
+                            + Phrases.size(containerLimit),
                     "raise the limit of its container, or lower -Xmx in RAFTD_JAVA_OPTS"));
         }
         return warnings;

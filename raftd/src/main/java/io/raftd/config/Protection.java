@@ -119,7 +119,7 @@ public record Protection(Map<String, String> entries) {
                 node + " still runs without the new setting of " + Phrases.and(missing),
                 List.of("deny", "roles").containsAll(missing)
                         ? "raftd reload --data " + ShellWord.of(data)
-                        : "raftd restart with the new settings, or restart its service");
+                        : "run raftd restart with the new settings, or restart its service");
     }
 
     /** A file may have been named through different links. */

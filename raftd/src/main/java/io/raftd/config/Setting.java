@@ -46,8 +46,8 @@ public enum Setting {
     AUTOPILOT(
             null,
             null,
-            "Let the cluster add this node by itself, and repair it after a lost disk,"
-                    + " a damaged log or a change of address. The leader needs this setting too."
+            "Let the cluster add this node automatically, and repair it after a lost disk, a"
+                    + " damaged log or a change of address. The leader needs this setting too."
                     + " With it, --bootstrap need not list this node."),
     TLS(
             "DIR",
@@ -101,9 +101,9 @@ public enum Setting {
             "0",
             "0",
             "8760h",
-            "How long an etcd client can start new calls after its login. 0 means until"
-                    + " the password changes. Unlike in etcd, calls do not extend this time, so"
-                    + " set it only if all clients log in again by themselves."),
+            "How long an etcd client can start new calls after its login. 0 means until the"
+                    + " password changes. Unlike in etcd, calls do not extend this time, so set it"
+                    + " only if all clients log in again automatically."),
     ACCEPT_PLAIN(
             null,
             null,
@@ -135,9 +135,9 @@ public enum Setting {
             "50",
             "0",
             "100",
-            "A leader hands over to a voter of higher priority that has kept up for ten seconds."
-                    + " A node of priority 0 leads only if no other can. The node reloads this"
-                    + " setting on SIGHUP."),
+            "A leader hands over to a voter of higher priority that has kept up for ten seconds. A"
+                    + " node of priority 0 becomes leader only if no other can. The node reloads"
+                    + " this setting on SIGHUP."),
     ZONE(
             "NAME",
             null,
@@ -174,9 +174,9 @@ public enum Setting {
             null,
             "1MiB",
             "1024GiB",
-            "The size limit of the files that --keep-log keeps. The default is four"
-                    + " snapshots plus 8GiB, or less on a small disk. When the disk runs short,"
-                    + " the node deletes these files first."),
+            "The size limit of the files that --keep-log keeps. The default is four snapshots plus"
+                    + " 8GiB, or less on a small disk. When the disk runs low on space, the node"
+                    + " deletes these files first."),
     MAX_REQUEST("SIZE", "1536KiB", "1KiB", "7MiB", "The size limit for a key plus its value."),
     MAX_TXN_OPS(
             "COUNT",
@@ -199,9 +199,9 @@ public enum Setting {
             "10m",
             "0",
             "720h",
-            "How long to keep changes for watches and for reads at an old revision, as far as"
-                    + " there is space. The history may use a quarter of the spare disk space, up"
-                    + " to 8 GiB. The leader's value applies."),
+            "How long to keep changes for watches and for reads at an old revision, if there is"
+                    + " enough space. The history may use a quarter of the spare disk space, up to"
+                    + " 8 GiB. The leader's value applies."),
     ETCD(null, "true", "Serve etcd's v3 API on the node's port. The value false turns it off."),
     METRICS_LISTEN(
             "HOST:PORT",

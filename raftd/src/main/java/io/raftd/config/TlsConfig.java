@@ -95,7 +95,7 @@ public record TlsConfig(
             if (Boolean.TRUE.equals(options.find(setting, Endpoint::mentionsHttps))) {
                 throw ExitException.usage(
                         setting.flag() + " has an address with https://, but TLS is off",
-                        "add --tls DIR, or leave out https://");
+                        "add --tls DIR, or omit https://");
             }
         }
     }
@@ -172,7 +172,8 @@ public record TlsConfig(
         return options.find(setting, text -> {
             if (text.contains("-----")) {
                 throw new InvalidInputException(
-                        "the value is the content of a PEM file", "pass the path of the file");
+                        "expected the path of a PEM file, but got its content",
+                        "pass the path of the file");
             }
             return options.path(setting);
         });

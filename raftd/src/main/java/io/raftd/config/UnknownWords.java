@@ -83,7 +83,7 @@ final class UnknownWords {
                 List.of(
                         "raftd start --id ID --listen HOST:PORT --data DIR, with --bootstrap or"
                                 + " --join",
-                        "for a cluster to try out: raftctl playground");
+                        "to try out a cluster: raftctl playground");
             case "logs", "log" ->
                 List.of(
                         "tail " + data + "/raftd.log",

@@ -62,7 +62,7 @@ final class AuthService {
             case NOT_ENABLED -> call.fail(EtcdErrors.NO_AUTHENTICATION);
             case TOO_EARLY -> call.fail(EtcdErrors.of(Denial.OLD_RIGHTS));
             case WRONG -> call.fail(EtcdErrors.WRONG_LOGIN);
-            case BUSY -> call.fail(RpcStatus.BUSY.because("too many logins are waiting"));
+            case BUSY -> call.fail(RpcStatus.BUSY.because("too many pending logins"));
         }
     }
 

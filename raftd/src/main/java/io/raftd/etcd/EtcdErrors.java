@@ -42,8 +42,8 @@ final class EtcdErrors {
     static final RpcStatus NO_LEADER = error(RpcCode.UNAVAILABLE, "no leader");
     static final RpcStatus REVISION_GONE = new RpcStatus(
             RpcCode.UNAVAILABLE,
-            "raftd: this node no longer has the revision of the answer: it has"
-                    + " installed a snapshot, or the old values exceed the memory for open reads");
+            "raftd: the revision being read is no longer available: this node has installed a"
+                    + " snapshot, or the old values exceed the memory for open reads");
     /**
      * Ends a stream that has lost a right. Clients then log in and create their watches again, and
      * only those are refused that a node which has caught up refuses.
@@ -55,7 +55,7 @@ final class EtcdErrors {
             RpcCode.UNKNOWN,
             Advice.join(
                     "raftd: the transaction ran, but the leader had no memory for its results",
-                    "read the keys to see what it did"));
+                    "read the keys to see what it changed"));
 
     private EtcdErrors() {}
 
@@ -64,7 +64,7 @@ final class EtcdErrors {
         return new RpcStatus(
                 RpcCode.UNKNOWN,
                 Advice.join(
-                        "raftd: the write took effect, but its result is lost (" + cause.message()
+                        "raftd: the write took effect, but its result was lost (" + cause.message()
                                 + ")",
                         "read the keys in a separate request"));
     }

@@ -45,7 +45,7 @@ public final class DataPathProblem {
                     permission + "its mode denies access to its owner " + user,
                     "chmod -R u+rwX " + place);
         }
-        String why = permission + "it belongs to " + owner + ", raftd runs as " + user;
+        String why = permission + "it belongs to " + owner + ", but raftd runs as " + user;
         return place.startsWith(data)
                 ? Advice.of(why, "chown -R " + user.name() + " " + data)
                 : Advice.of(why, "install -d -m 700 -o " + user.name() + " " + data);
@@ -64,7 +64,7 @@ public final class DataPathProblem {
                         problem + "its file system does not support file permissions",
                         "mount the file system so that only " + user + " can read it")
                 : Advice.join(
-                        problem + "it belongs to " + owner + ", raftd runs as " + user,
+                        problem + "it belongs to " + owner + ", but raftd runs as " + user,
                         "chown -R " + user.name() + " " + data);
     }
 
@@ -117,7 +117,7 @@ public final class DataPathProblem {
         String names = foreign.stream().limit(MAX_NAMES_SHOWN).collect(Collectors.joining(", "));
         int more = foreign.size() - MAX_NAMES_SHOWN;
         return Advice.of(
-                config.data() + " is not a raftd data directory and holds other files: " + names
+                config.data() + " is not a raftd data directory and contains other files: " + names
                         + (more > 0 ? " and " + more + " more" : ""),
                 "move them away, or set --data to an empty directory");
     }

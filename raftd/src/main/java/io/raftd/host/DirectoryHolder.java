@@ -52,8 +52,8 @@ record DirectoryHolder(
             if (owner.isPresent() && isCopy(file, owner.get())) {
                 throw new ExitException(
                         ExitCode.IN_USE,
-                        data + " has hard links to the directory of " + owner.get(),
-                        "set --data to that directory, or a copy without hard links");
+                        data + " shares hard-linked files with the directory of " + owner.get(),
+                        "set --data to that directory, or to a copy without hard links");
             }
             RunState state = owner.isEmpty() ? null : stateOf(owner.get(), content);
             return new DirectoryHolder(data, file, false, owner.orElse(null), state);
@@ -183,7 +183,7 @@ record DirectoryHolder(
         if (process != null && process.isFrozen()) {
             throw new ExitException(
                     ExitCode.IN_USE,
-                    process + " holds " + data + ", but is frozen by a signal",
+                    process + " has locked " + data + ", but is suspended by a signal",
                     "to resume it: kill -CONT " + process.pid(),
                     "to end it: kill -KILL " + process.pid());
         }

@@ -106,7 +106,9 @@ public final class InitCommands {
                 return doubt != null
                         ? new Outcome(UNKNOWN, doubt)
                         : new Outcome(
-                                0, "a node runs on " + holder.data() + " as " + holder.process());
+                                0,
+                                "a node is running on " + holder.data() + " as "
+                                        + holder.process());
             }
             String activity = switch (state.phase()) {
                 case STARTING -> " is starting as ";
@@ -187,7 +189,7 @@ public final class InitCommands {
                 }
             } while (!process.isGone() && polling.pause());
         }
-        String problem = process.isGone() ? " has ended" : " has not reloaded in time";
+        String problem = process.isGone() ? " has ended" : " did not reload in time";
         return new Outcome(
                 RELOAD_FAILED, Advice.of(process + problem, "read its messages").text());
     }
@@ -202,13 +204,16 @@ public final class InitCommands {
         Path data = holder.data();
         LocalProcess process = holder.process();
         if (process == null) {
-            return data + " is held by a process that cannot be seen from here"
-                    + "\n  next: run this command in the node's container, and as its user";
+            return data
+                    + " is locked by a process that is not visible from here\n  next: run this"
+                    + " command in the node's container, and as its user";
         }
         if (process.isFrozen()) {
-            return process + " holds " + data + ", but is frozen by a signal"
-                    + "\n  next: kill -CONT " + process.pid();
+            return process + " has locked " + data
+                    + ", but is suspended by a signal\n  next: kill -CONT " + process.pid();
         }
-        return process.isNode() ? null : process + " holds " + data + ", and is not raftd";
+        return process.isNode()
+                ? null
+                : process + " has locked " + data + ", but is not a raftd process";
     }
 }

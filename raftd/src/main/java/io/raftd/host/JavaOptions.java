@@ -60,7 +60,8 @@ final class JavaOptions {
         for (String option : options) {
             if (option.endsWith(WITHHELD)) {
                 throw ExitException.usage(
-                        "the Java option " + name(option) + " holds a secret, and was not stored",
+                        "the Java option " + name(option)
+                                + " contains a secret, so it was not stored",
                         "set it again in " + VARIABLE);
             }
         }

@@ -44,7 +44,7 @@ public final class MarkerFile {
             if (obstacle != null) {
                 throw ExitException.usage(
                         setting.flag() + " " + path + " " + obstacle,
-                        "give " + setting.flag() + " a file of this node's own");
+                        "give " + setting.flag() + " a file that only this node uses");
             }
             if (!Files.isSymbolicLink(path) || Files.exists(path)) {
                 Path directory =
@@ -132,7 +132,7 @@ public final class MarkerFile {
                         && (leaving == null || FileLocks.areListed());
         return taken
                 ? "belongs to " + owner.map(String::valueOf).orElse("a process")
-                        + ", which still runs"
+                        + ", which is still running"
                 : null;
     }
 

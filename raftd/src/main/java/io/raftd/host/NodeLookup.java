@@ -96,8 +96,8 @@ public final class NodeLookup {
         if (!candidates.isEmpty()) {
             throw ExitException.usage(
                     Phrases.count(candidates.size(), "node was", "nodes were") + " started with "
-                            + file + ", which no longer names the data directory",
-                    "name the one that you mean: "
+                            + file + ", which no longer specifies the data directory",
+                    "specify the node that you mean: "
                             + Phrases.or(candidates.stream()
                                     .map(node -> "--data " + ShellWord.of(node.data()))
                                     .toList()));
@@ -113,7 +113,8 @@ public final class NodeLookup {
         String running = Objects.requireNonNull(named.state()).id();
         throw new ExitException(
                 ExitCode.IN_USE,
-                "this command is for " + id() + ", but " + running + " runs on " + named.data(),
+                "this command is for " + id() + ", but " + running + " is running on "
+                        + named.data(),
                 "correct " + file + ", or for " + running + ": --data "
                         + ShellWord.of(named.data()));
     }
@@ -204,7 +205,7 @@ public final class NodeLookup {
         if (!options.has(Setting.DATA) && fileProblem != null) {
             throw ExitException.usage(fileProblem
                     .advice()
-                    .then(Step.of("or name the node by its directory: --data DIR")));
+                    .then(Step.of("or specify the node by its directory: --data DIR")));
         }
         return DaemonConfig.data(options);
     }
@@ -212,9 +213,10 @@ public final class NodeLookup {
     /** Says where {@link #find} has found no node. */
     String nobody() {
         if (invocation.pid() != null) {
-            return "no node runs as process " + invocation.pid();
+            return "no node is running as process " + invocation.pid();
         }
-        return "no node runs on " + data() + (Files.exists(data()) ? "" : ", which does not exist");
+        return "no node is running on " + data()
+                + (Files.exists(data()) ? "" : ", which does not exist");
     }
 
     /**

@@ -47,8 +47,8 @@ public final class OutputPaths {
                     case PIPE -> setting == Setting.LOG_FILE ? null : "is a named pipe";
                     case OTHER -> "is not a regular file";
                     case CLOSED ->
-                        "is not open for writing; raftd start keeps only the"
-                                + " descriptors that its arguments name";
+                        "is not open for writing; raftd start keeps only the descriptors that"
+                                + " appear in its arguments";
                     case ABSENT, REGULAR ->
                         setting != Setting.LOG_FILE && linksToOtherText(path)
                                 ? "is a link to a file whose content would be overwritten"
@@ -76,7 +76,7 @@ public final class OutputPaths {
             return "could collide with the node's data";
         }
         String other = uses.put(file, setting.flag());
-        return other == null ? null : "is also the file of " + other;
+        return other == null ? null : "is also used for " + other;
     }
 
     private static boolean linksToOtherText(Path path) throws IOException {

@@ -29,7 +29,8 @@ record ReloadOptions(Flags.Invocation command, NodeCommandLine node) {
         Path own = node.file();
         if (file != null && !file.equals(own) && isComparable(file) && wouldMatter(file)) {
             return Advice.of(
-                    "the node was not started with " + file + ", and so does not read it",
+                    "the node was not started with " + file
+                            + ", so a reload would not read that file",
                     own == null
                             ? "restart the node with --config " + ShellWord.of(file)
                             : "edit " + own + ", and pass that file to --config");

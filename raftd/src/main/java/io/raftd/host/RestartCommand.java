@@ -65,8 +65,9 @@ public record RestartCommand(
         if (!sameData) {
             throw new ExitException(
                     ExitCode.IN_USE,
-                    "the data of " + holder.process() + " is not in " + config.data(),
-                    "correct --data, or first: raftd stop --data " + ShellWord.of(holder.data()));
+                    "the data directory of " + holder.process() + " is not " + config.data(),
+                    "correct --data, or first run: raftd stop --data "
+                            + ShellWord.of(holder.data()));
         }
     }
 

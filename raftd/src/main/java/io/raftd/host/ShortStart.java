@@ -92,7 +92,7 @@ public final class ShortStart {
         if (invocation.flags().containsKey(Setting.BOOTSTRAP)) {
             throw ExitException.usage(
                     "--bootstrap needs --id, because the stored settings never create a cluster",
-                    "leave out --bootstrap, or pass all of the node's options");
+                    "omit --bootstrap, or pass all of the node's options");
         }
         Map<String, String> options = new TreeMap<>(last.options());
         options.putAll(LastStart.options(invocation.flags(), Path.of("").toAbsolutePath()));
@@ -115,7 +115,7 @@ public final class ShortStart {
         }
         if (last.tls() && !tls) {
             throw ExitException.usage(
-                    "the node ran with TLS, but its settings no longer have it",
+                    "the node last ran with TLS, but its settings no longer enable TLS",
                     "add --tls DIR",
                     "to run without TLS, pass all of the node's options and --insecure");
         }
@@ -149,8 +149,9 @@ public final class ShortStart {
         if (identity.cluster() == null && !settings.has(Setting.JOIN) && !staysUp) {
             throw ExitException.usage(
                     id + " is not in a cluster yet, and the stored settings never create one",
-                    "to create one, repeat its first command with --id and --bootstrap",
-                    "to join one, add --join HOST:PORT");
+                    "to create a cluster, repeat the node's first start command with"
+                            + " --id and --bootstrap",
+                    "to join a cluster, add --join HOST:PORT");
         }
     }
 
@@ -181,7 +182,7 @@ public final class ShortStart {
                 "--id is missing, and " + data + " contains no node data",
                 "to join a cluster: raftd start --id ID --listen HOST:PORT --data "
                         + ShellWord.of(data) + " --join HOST:PORT",
-                "to create one, pass --bootstrap ID=HOST:PORT,... instead of --join");
+                "to create a cluster, pass --bootstrap ID=HOST:PORT,... instead of --join");
     }
 
     static ExitException copied(Path data) {

@@ -113,9 +113,9 @@ public final class StartCommand {
         if (!state.isOf(config)) {
             throw new ExitException(
                     ExitCode.IN_USE,
-                    process + " runs on " + config.data() + " as " + state.node() + ", not as "
-                            + RunState.describe(config),
-                    "correct the options, or first: raftd stop --data "
+                    process + " is running on " + config.data() + " as " + state.node()
+                            + ", not as " + RunState.describe(config),
+                    "correct the options, or first run: raftd stop --data "
                             + ShellWord.of(config.data()));
         }
         Advice lacking = holder.lacking(Protection.of(options));

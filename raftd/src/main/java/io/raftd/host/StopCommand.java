@@ -67,7 +67,7 @@ public final class StopCommand {
         LocalProcess process = holder.process();
         if (process == null) {
             throw failure(
-                    data + " is held by a process that cannot be seen from here",
+                    data + " is locked by a process that is not visible from here",
                     "run this command in the node's container, and as its user");
         }
         holder.requireAwake();
@@ -98,7 +98,7 @@ public final class StopCommand {
             }
             requireNoObjection(holder.state(), lock);
         }
-        return isNode ? "stopped " + process + " on " + data : "no node runs on " + data;
+        return isNode ? "stopped " + process + " on " + data : "no node is running on " + data;
     }
 
     private static void signal(LocalProcess process) {
@@ -124,7 +124,7 @@ public final class StopCommand {
     private static ExitException refusal(String node, @Nullable RunState state, String loss) {
         String raftctl = "raftctl " + (state == null ? "" : "-e " + state.address() + " ");
         return failure(
-                node + " still runs, because its memory may have the last copy of the data: "
+                node + " was not stopped, because its memory may hold the last copy of the data: "
                         + loss,
                 "save that copy: " + raftctl + "snapshot save rescue.snap --stale",
                 "to see how to recover: " + raftctl + "doctor",
@@ -141,7 +141,7 @@ public final class StopCommand {
                                 + " run this command again",
                         "otherwise: kill -KILL " + process.pid())
                 : failure(
-                        problem + ", and is not raftd",
+                        problem + ", but is not a raftd process",
                         "to see what it is: ps -f -p " + process.pid());
     }
 

@@ -63,7 +63,7 @@ final class StateInput {
     void end() throws IOException {
         begin(0);
         if (buffer.hasRemaining() || in.read() >= 0) {
-            throw refusal("extra bytes follow its end");
+            throw refusal("unexpected bytes after the end");
         }
     }
 
@@ -95,7 +95,7 @@ final class StateInput {
     }
 
     private IOException cutOff() {
-        return refusal("it is cut off in a field of " + (offset - field) + " bytes");
+        return refusal("truncated in a field of " + (offset - field) + " bytes");
     }
 
     /** Returns an exception that reports a problem at the offset of the last field. */

@@ -230,8 +230,8 @@ final class StateLoader implements StateReader.Sink {
 
     private static void checkLease(Cell cell, LeaseTable known) throws IOException {
         if (cell.lease() != 0 && known.get(cell.lease()) == null) {
-            throw new IOException(
-                    "state: a key has the unknown lease " + Long.toHexString(cell.lease()));
+            throw new IOException("invalid state: a key is attached to the nonexistent lease "
+                    + Long.toHexString(cell.lease()));
         }
     }
 

@@ -197,7 +197,7 @@ public final class StateReader {
         format = extended ? in.int8() : format;
         if (format < (extended ? StateCodec.WITH_HISTORY : StateCodec.PLAIN)
                 || format > StateCodec.TRIMMED) {
-            throw in.refusal("version " + format + " is not known to this version");
+            throw in.refusal("version " + format + " is not supported by this release");
         }
         appliedIndex = natural("applied index");
         clusterTimeMs = natural("cluster time");
@@ -242,7 +242,8 @@ public final class StateReader {
             throw in.refusal("the digest does not match the state");
         }
         if (in.int64() != appliedIndex) {
-            throw in.refusal("the applied index is not " + appliedIndex + " as in the header");
+            throw in.refusal(
+                    "the applied index does not match index " + appliedIndex + " in the header");
         }
         in.end();
         return new StateSummary(
@@ -258,7 +259,7 @@ public final class StateReader {
     private void extension() throws IOException {
         int length = in.int32();
         if (length < 0 || length > Accounts.MAX_BYTES) {
-            throw in.refusal("accounts of " + length + " bytes are not within the limit");
+            throw in.refusal("the users and roles have an invalid size of " + length + " bytes");
         }
         try {
             accounts = AccountsFormat.decode(in.bytes(length));
@@ -297,12 +298,12 @@ public final class StateReader {
             return LeaseTable.NO_OWNER;
         }
         if (kind != StateCodec.OWNED_LEASE) {
-            throw in.refusal("lease kind " + kind + " is not known to this version");
+            throw in.refusal("lease kind " + kind + " is not supported by this release");
         }
         int length = in.unsigned16();
         if (length == 0 || length > Command.MAX_KEY_BYTES) {
-            throw in.refusal(
-                    "owner of " + length + " bytes is not within 1 to " + Command.MAX_KEY_BYTES);
+            throw in.refusal("invalid owner length: " + length + " bytes, expected 1 to "
+                    + Command.MAX_KEY_BYTES);
         }
         return in.bytes(length);
     }
@@ -315,7 +316,7 @@ public final class StateReader {
      */
     public @Nullable String whyUnfitForReplica() {
         return emptyHistory
-                ? "its history is empty, so it may be from a node that had lost its files"
+                ? "its history is empty, so it may come from a node that had lost its files"
                 : null;
     }
 
@@ -374,8 +375,8 @@ public final class StateReader {
     private byte[] key() throws IOException {
         int keyLength = in.unsigned16();
         if (keyLength == 0 || keyLength > Command.MAX_KEY_BYTES) {
-            throw in.refusal(
-                    "key of " + keyLength + " bytes is not within 1 to " + Command.MAX_KEY_BYTES);
+            throw in.refusal("invalid key length: " + keyLength + " bytes, expected 1 to "
+                    + Command.MAX_KEY_BYTES);
         }
         return ascending(keyLength, "key");
     }
@@ -383,7 +384,7 @@ public final class StateReader {
     private byte[] value(byte[] key) throws IOException {
         int length = in.int32();
         if (length < 0 || length > CommandCodec.MAX_ITEM_BYTES - key.length) {
-            throw in.refusal("value of " + length + " bytes is not within 0 to "
+            throw in.refusal("invalid value length: " + length + " bytes, expected 0 to "
                     + (CommandCodec.MAX_ITEM_BYTES - key.length));
         }
         return in.bytes(length);
@@ -394,7 +395,8 @@ public final class StateReader {
         boolean imports = extended && kind == StateCodec.STAGED_IMPORT;
         if (!imports && !flag(kind, "staging")) {
             if (restored == null && format == StateCodec.WITH_RESTORES) {
-                throw in.refusal("this format version needs a restore, but none is recorded");
+                throw in.refusal(
+                        "this format version requires a restore record, but there is none");
             }
             return;
         }
@@ -419,7 +421,8 @@ public final class StateReader {
             Cell cell = imports ? cell(key, 1, theirs) : Cell.restored(key, value(key));
             totals.add(key, cell);
             if (totals.bytes() > bytes) {
-                throw in.refusal("more is staged than the " + bytes + " bytes announced");
+                throw in.refusal(
+                        "the staged restore exceeds its announced size of " + bytes + " bytes");
             }
             sink.staged(key, cell);
         }
@@ -444,7 +447,7 @@ public final class StateReader {
         long expiresMs = in.int64();
         if (expiresMs < Sessions.LIFETIME_MS
                 || expiresMs - clusterTimeMs >= 2 * Sessions.LIFETIME_MS) {
-            throw in.refusal("no session expires at " + expiresMs + " ms as seen from "
+            throw in.refusal("invalid session expiry: " + expiresMs + " ms, at cluster time "
                     + clusterTimeMs + " ms");
         }
         SessionState session = new SessionState(owner, id, expiresMs);
@@ -458,9 +461,9 @@ public final class StateReader {
             long sequence = in.int64();
             if (sequence <= previous
                     || sequence - session.firstIncomplete() >= SessionStamp.WINDOW) {
-                throw in.refusal("sequence " + sequence + " is not within " + SessionStamp.WINDOW
-                        + " of the first incomplete " + session.firstIncomplete()
-                        + ", or not greater than the one before");
+                throw in.refusal("sequence number " + sequence + " is out of order, or not within "
+                        + SessionStamp.WINDOW + " of the first incomplete one, "
+                        + session.firstIncomplete());
             }
             session.keep(sequence, answer());
             previous = sequence;
@@ -491,7 +494,7 @@ public final class StateReader {
         if (format < StateCodec.WITH_HISTORY
                 || kind < StateCodec.EXECUTED
                 || kind >= StateCodec.FIRST_DECLINED + causes.length) {
-            throw in.refusal("result " + kind + " is not known to this version");
+            throw in.refusal("result kind " + kind + " is not supported by this release");
         }
         return kind == StateCodec.EXECUTED
                 ? new CommandResult.Executed(
@@ -526,7 +529,7 @@ public final class StateReader {
     private byte[] ascending(int length, String what) throws IOException {
         byte[] bytes = in.bytes(length);
         if (Arrays.compareUnsigned(last, bytes) >= 0) {
-            throw in.refusal(what + " is not greater than the one before");
+            throw in.refusal(what + " is out of order");
         }
         last = bytes;
         return bytes;
@@ -543,7 +546,8 @@ public final class StateReader {
     private long within(long least, long most, String what) throws IOException {
         long number = in.int64();
         if (number < least || number > most) {
-            throw in.refusal(what + " " + number + " is not within " + least + " to " + most);
+            throw in.refusal(
+                    what + " " + number + " is outside the valid range " + least + " to " + most);
         }
         return number;
     }

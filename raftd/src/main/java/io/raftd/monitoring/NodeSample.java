@@ -30,7 +30,7 @@ public record NodeSample(
     @Nullable
     String notReady() {
         if (refusesClients) {
-            return "it is a copy, or another cluster counts it as a member";
+            return "this node is a copy, or another cluster counts it as a member";
         }
         if (status.getAlarmsList().contains(AlarmCode.DIRECTORY_LOST.word())) {
             return "the data directory is lost";
@@ -42,7 +42,7 @@ public record NodeSample(
             return "the disk has stalled";
         }
         if (condition.writesStalled() && !condition.writesRefused()) {
-            return "too few voters store new entries";
+            return "writes are stalled: too few voters are storing new entries to form a quorum";
         }
         if (status.getStaging()) {
             return "waiting for the autopilot to make it a voter: " + summary();

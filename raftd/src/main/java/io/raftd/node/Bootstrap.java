@@ -134,7 +134,7 @@ final class Bootstrap {
         if (!isOwnList(g.bootstrap())) {
             hint = Advice.of(
                     g.from().node() + " at " + g.address()
-                            + " was started with another --bootstrap list: "
+                            + " was started with a different --bootstrap list: "
                             + String.join(",", g.bootstrap()),
                     "start all nodes with the same list");
         } else if (isListed(new Listed(g.from().node(), g.address()))) {
@@ -164,7 +164,7 @@ final class Bootstrap {
         String node = self.node();
         hint = Advice.of(
                         m.from().node() + " is in cluster " + cluster
-                                + ", in which this data directory is not a member",
+                                + ", but this data directory is not a member of that cluster",
                         Step.run("member", "add", node, options.address()))
                 .then(Step.note("if " + node + " lost its disk:")
                         .command("member", "replace", node, node, options.address()));
@@ -275,8 +275,8 @@ final class Bootstrap {
                             + " already has members at all --bootstrap addresses, and reports"
                             + " them missing",
                     "restart these nodes with --join " + caller,
-                    "for a new cluster, remove those members there or stop that cluster, and"
-                            + " restart these nodes");
+                    "to create a new cluster, remove those members from the old one or stop it,"
+                            + " then restart these nodes");
         }
         List<String> silent = list.isEmpty() ? transport.silentSeeds() : List.of();
         return silent.isEmpty()
@@ -284,7 +284,7 @@ final class Bootstrap {
                 : Advice.of(
                         self.node() + " is not a member yet, and no member answers at "
                                 + Phrases.or(silent),
-                        "start one there, or restart " + self.node()
+                        "start a member at that address, or restart " + self.node()
                                 + " with a member's address in --join");
     }
 
@@ -304,7 +304,7 @@ final class Bootstrap {
         }
         return first.node().equals(self.node())
                 ? list.size() == 1
-                        ? "waiting to hear whether it belongs to a cluster"
+                        ? "waiting to hear whether this node belongs to a cluster"
                         : "waiting for the other nodes to reach each other"
                 : "waiting for " + first + " to form the cluster";
     }

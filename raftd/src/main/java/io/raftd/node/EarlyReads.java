@@ -70,7 +70,10 @@ final class EarlyReads {
             return false;
         }
         if (request.offset() < 0) {
-            refuse(request, Reason.INVALID, "byte " + request.offset() + " is not in " + snapshot);
+            refuse(
+                    request,
+                    Reason.INVALID,
+                    "byte " + request.offset() + " is beyond the end of " + snapshot);
         } else if (reads >= SnapshotCoordinator.MAX_READS) {
             refuse(request, Reason.BUSY, reads + " snapshot reads are already in progress");
         } else {

@@ -41,7 +41,7 @@ final class FeatureGate {
         PeerCapabilities reported = capabilities.known().get(m.replica());
         Advice why = reported == null
                 ? Advice.of(
-                        node + " has not reported its level since "
+                        node + " has not reported its feature level since "
                                 + raft.self().node() + " started",
                         "start " + node)
                 : Advice.of(
@@ -49,7 +49,8 @@ final class FeatureGate {
                         "install the newer release of raftd there");
         return new Refusal(
                 Reason.UNSAFE,
-                why.about("this needs feature level " + level + ", but " + why.problem())
+                why.about("this operation requires feature level " + level + ", but "
+                                + why.problem())
                         .then(Step.note("or remove it:").command("member", "remove", node)));
     }
 }

@@ -35,7 +35,7 @@ final class FileUpload {
     static final long PATIENCE = 10_000_000_000L;
 
     private static final Advice DAMAGED =
-            Advice.of("the bytes that it has stored are not those of the file");
+            Advice.of("the stored copy does not match the uploaded file");
 
     private final String node;
     private final Ports ports;
@@ -94,7 +94,7 @@ final class FileUpload {
                 () -> snapshots.discardForeign(own),
                 found -> {
                     if (found && held != null) {
-                        failed(held, Advice.of("it is not from cluster " + own));
+                        failed(held, Advice.of("it does not come from cluster " + own));
                     }
                 },
                 cause -> problems.accept(
@@ -124,7 +124,8 @@ final class FileUpload {
         if (!request.file().equals(file)) {
             if (working) {
                 request.reply()
-                        .refused(new Refusal(Reason.BUSY, node + " is storing another file"));
+                        .refused(new Refusal(
+                                Reason.BUSY, node + " is already receiving another file"));
                 return;
             }
             file = request.file();
@@ -211,7 +212,7 @@ final class FileUpload {
     private Refusal whyEnded(Snapshot wanted) {
         return failure != null && failure.file.equals(wanted)
                 ? new Refusal(Reason.FAILED, failure.why.within(node + " cannot use the file"))
-                : new Refusal(Reason.NOT_FOUND, node + " no longer expects the file");
+                : new Refusal(Reason.NOT_FOUND, node + " is no longer waiting for this upload");
     }
 
     private boolean isWhole() {

@@ -136,8 +136,8 @@ final class InputRouter {
     private boolean isInLog(long index, Reply<?> reply) {
         Raft raft = cluster.raft;
         if (index < raft.firstIndex() || index > raft.durableIndex()) {
-            String message = "index " + index + " is not in the log, which has " + raft.firstIndex()
-                    + " to " + raft.durableIndex();
+            String message = "index " + index + " is not in the log, which covers indexes "
+                    + raft.firstIndex() + " to " + raft.durableIndex();
             reply.refused(new Refusal(Reason.INVALID, message));
             return false;
         }

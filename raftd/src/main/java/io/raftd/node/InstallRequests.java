@@ -72,7 +72,11 @@ final class InstallRequests {
                     peer.node() + " is the leader, so there is nothing to install",
                     Step.run("leader", "transfer"));
         } else if (!raft.diskSpace().blocking().isEmpty()) {
-            refuse(request, Reason.NO_SPACE, "the log has no space", Step.run("doctor"));
+            refuse(
+                    request,
+                    Reason.NO_SPACE,
+                    "there is no disk space for the log",
+                    Step.run("doctor"));
         } else {
             demand(request, peer);
         }

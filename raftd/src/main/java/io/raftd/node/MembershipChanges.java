@@ -153,9 +153,14 @@ final class MembershipChanges {
                 new Refusal(Reason.BUSY, "the leader has not committed an entry of its term yet");
             case IN_PROGRESS ->
                 new Refusal(
-                        Reason.BUSY, "another member change is in progress", Step.of("try again"));
+                        Reason.BUSY,
+                        "another membership change is in progress",
+                        Step.of("try again"));
             case LEARNER_LACKS_CONFIGURATION ->
-                new Refusal(Reason.BUSY, "the learner does not know yet that it is a member");
+                new Refusal(
+                        Reason.BUSY,
+                        "the learner has not yet received the configuration that"
+                                + " makes it a member");
             case STARTED ->
                 throw new IllegalArgumentException("a started change cannot be refused");
         };
@@ -179,7 +184,8 @@ final class MembershipChanges {
             s.request
                     .reply()
                     .refused(new Refusal(
-                            Reason.UNKNOWN, "leadership was lost after the member change started"));
+                            Reason.UNKNOWN,
+                            "leadership was lost after the membership change started"));
         }
     }
 

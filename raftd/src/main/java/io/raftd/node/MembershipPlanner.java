@@ -122,7 +122,7 @@ final class MembershipPlanner {
         }
         if (refusal == null && current.voters().size() + current.learners().size() >= MAX_MEMBERS) {
             refusal = unsafe(
-                    "the cluster has the maximum of " + MAX_MEMBERS + " members",
+                    "the cluster already has the maximum of " + MAX_MEMBERS + " members",
                     Step.run("member", "remove", "ID"));
         }
         return refusal != null
@@ -160,13 +160,13 @@ final class MembershipPlanner {
     private MembershipPlan present(Member m, String address) {
         if (!HostPort.same(m.address(), address)) {
             return refused(
-                    show(m) + " is a member at " + m.address() + ", not at " + address,
+                    show(m) + " is already a member at " + m.address() + ", not at " + address,
                     Step.note("if it has moved there:")
                             .command("member", "update", show(m), address));
         }
         return current.voters().contains(m)
                 ? refused(
-                        show(m) + " is a voter already",
+                        show(m) + " is already a voter",
                         Step.note("to make it a learner:").command("member", "demote", show(m)))
                 : keepLearner(m);
     }
@@ -208,20 +208,20 @@ final class MembershipPlanner {
         if (namesakes.size() > 1) {
             Member waiting = namesakes.get(1);
             return unsafe(
-                    waiting.replica() + " is waiting to replace " + namesake.replica() + " already",
+                    waiting.replica() + " is already waiting to replace " + namesake.replica(),
                     Step.note("if that disk is lost too:")
                             .command("member", "remove", waiting.replica()));
         }
         if (isLearner(namesake)) {
             return unsafe(
-                    node + " is a learner already, on another disk",
+                    node + " is already a learner, with a different disk",
                     Step.note("if that disk is lost:").command("member", "remove", node),
                     Step.note("then add it again"));
         }
         return change.inPlace()
                 ? null
                 : unsafe(
-                        node + " is a voter already, on another disk",
+                        node + " is already a voter, with a different disk",
                         Step.note("if that disk is lost:")
                                 .command(
                                         "member",
@@ -260,7 +260,7 @@ final class MembershipPlanner {
         Fitness fitness = view.fitness(m);
         return switch (fitness) {
             case FIT -> {
-                checks.add(show(m) + " keeps up with the leader");
+                checks.add(show(m) + " is keeping up with the leader");
                 yield null;
             }
             case LAGGING, REBUILDING ->
@@ -454,7 +454,7 @@ final class MembershipPlanner {
             return invalid("a cluster needs at least one voter");
         }
         return seats.size() > MAX_MEMBERS
-                ? invalid(seats.size() + " voters are too many; the limit is " + MAX_MEMBERS)
+                ? invalid("too many voters: " + seats.size() + "; the limit is " + MAX_MEMBERS)
                 : null;
     }
 
@@ -529,7 +529,7 @@ final class MembershipPlanner {
             boolean same = mover != null && mover.node().equals(m.replica().node());
             if (HostPort.same(m.address(), address) && !same && !verified) {
                 return unsafe(
-                        address + " is the address of " + show(m) + " already",
+                        address + " is already used by " + show(m),
                         Step.of("give each member its own address"));
             }
         }
@@ -573,7 +573,8 @@ final class MembershipPlanner {
 
     private MembershipPlan ambiguous(List<Member> found) {
         return refused(
-                found.getFirst().replica().node() + " is the id of two members: "
+                found.getFirst().replica().node()
+                        + " is ambiguous, because two members have this id: "
                         + found.stream()
                                 .map(m -> m.replica() + (isLearner(m) ? " (learner)" : " (voter)"))
                                 .collect(Collectors.joining(" and ")),

@@ -54,7 +54,7 @@ final class OwnAddress {
         return new Refusal(
                 Refusal.Reason.NO_LEADER,
                 Advice.of(
-                        id + " has no leader: it runs at " + address
+                        id + " has no leader: it is running at " + address
                                 + ", but its cluster has it at " + recorded.address(),
                         Step.note("if it has moved, and is not a copy:")
                                 .command("member", "update", id, address)));

@@ -275,7 +275,7 @@ final class PendingRequests {
                 String node = Objects.requireNonNull(target).node();
                 yield new Refusal(
                         Reason.UNSAFE,
-                        node + " is not a voter and cannot lead",
+                        node + " is not a voter and cannot become the leader",
                         Step.run("member", "promote", node));
             }
             case NO_SUCCESSOR ->
@@ -372,7 +372,7 @@ final class PendingRequests {
         } else if (leads) {
             t.reply.refused(new Refusal(
                     Reason.UNSAFE,
-                    successor + " did not take over; " + leader.node() + " still leads"));
+                    successor + " did not take over; " + leader.node() + " is still the leader"));
         } else if (t.target != null && !leader.equals(t.target)) {
             t.reply.refused(new Refusal(
                     Reason.UNSAFE,

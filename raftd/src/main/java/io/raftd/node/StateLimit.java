@@ -161,7 +161,9 @@ final class StateLimit {
                 && commands > 0
                 && before + growth > Math.max(most, limitWithoutGrowth(state, max));
         return mayOvershoot
-                ? new Refusal(Reason.BUSY, "the state is full until earlier writes are applied")
+                ? new Refusal(
+                        Reason.BUSY,
+                        "the state is near its size limit, so earlier writes must be applied first")
                 : null;
     }
 

@@ -25,7 +25,7 @@ final class WriteQueue {
     private static final long SWEEP_INTERVAL = 100_000_000;
 
     private static final Refusal STALLED =
-            new Refusal(Refusal.Reason.BUSY, "earlier writes are stalled in the log");
+            new Refusal(Refusal.Reason.BUSY, "earlier writes in the log are stalled");
 
     private final Raft raft;
     private final AppliedState machine;

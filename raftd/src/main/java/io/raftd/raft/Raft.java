@@ -138,7 +138,7 @@ public final class Raft {
     public void advance(long nowNs, long wallTimeMs) {
         if (nowNs - now < 0) {
             throw new IllegalArgumentException(
-                    "time went back from " + now + " ns to " + nowNs + " ns");
+                    "the clock went backwards from " + now + " ns to " + nowNs + " ns");
         }
         boolean paused = nowNs - now >= settings.electionTimeout();
         this.now = nowNs;

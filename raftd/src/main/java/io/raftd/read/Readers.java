@@ -17,7 +17,7 @@ public final class Readers {
 
     /** Why a read has lost its views. */
     public enum Loss {
-        STALLED("the client read nothing for 60 s"),
+        STALLED("the client has not read any data for 60 s"),
         HISTORY_GONE("this node has lost the history that the read needs"),
         OUTDATED("too much was written while the answer was being read, and the old values"
                 + " exceed the memory for open reads");

@@ -47,9 +47,9 @@ public record AccessPolicy(Map<CertificateRule, AccessRole> roles, List<Certific
                 throw new TlsException(
                         Certificates.describe(certificate) + " is on the node's deny list",
                         CertificateAuthority.hasWritten(certificate)
-                                ? Step.of("get one with another name:")
+                                ? Step.of("get a certificate with another name:")
                                         .command("tls", "client", "DIR", "NAME", "--role", "ROLE")
-                                : Step.of("get one with another name"));
+                                : Step.of("get a certificate with another name"));
             }
         }
         if (claims.role() != null) {
@@ -81,7 +81,8 @@ public record AccessPolicy(Map<CertificateRule, AccessRole> roles, List<Certific
             String flaw = rule.flaw(node.authorities());
             if (flaw != null && node.own().stream().noneMatch(rule::selects)) {
                 flaws.put(
-                        rule, describe(rule, where) + " can match no certificate, because " + flaw);
+                        rule,
+                        describe(rule, where) + " cannot match any certificate, because " + flaw);
             }
         }
         return flaws;
@@ -102,7 +103,7 @@ public record AccessPolicy(Map<CertificateRule, AccessRole> roles, List<Certific
                         Advice.join(
                                 describe(rule, "[roles]") + " has no effect on "
                                         + Certificates.describe(certificate)
-                                        + ", which states the role " + stated + " itself",
+                                        + ", which already contains the role " + stated,
                                 "issue a certificate with another name, and deny this one"));
             } else if (stated == null && !listed && rule.resembles(certificate)) {
                 warnings.put(rule, nearMiss(rule, "[roles]", certificate));

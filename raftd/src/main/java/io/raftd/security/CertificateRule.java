@@ -55,7 +55,7 @@ public final class CertificateRule {
             return Subject.parse(text);
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(
-                    "'" + text + "' is not a certificate subject",
+                    "'" + text + "' is not a valid certificate subject",
                     "copy the subject from: raftctl tls show FILE -o wide");
         }
     }
@@ -116,16 +116,16 @@ public final class CertificateRule {
             return "it has an invisible character";
         }
         if (value.indexOf('*', value.startsWith("*.") ? 1 : 0) >= 0 && !text.contains("=*.")) {
-            return "rules have no wildcards";
+            return "rules do not support wildcards";
         }
         if (alternative != null) {
             boolean valid = alternative.type() == AlternativeName.Type.IP
                     ? HostNames.ipAddress(value) != null
                     : value.matches("\\S+");
-            return valid ? null : "it is not one " + alternative.type() + " name";
+            return valid ? null : "it is not a single valid " + alternative.type() + " name";
         }
         if (SERIAL_NUMBER.matcher(text).matches()) {
-            return "rules take no serial numbers or fingerprints";
+            return "rules do not support serial numbers or fingerprints";
         }
         if (subject == null && FILE_NAME.matcher(text).matches()) {
             return "it names a file";

@@ -53,7 +53,7 @@ final class HandshakeGuard extends ChannelDuplexHandler {
             authenticated.tryFailure(
                     plain
                             ? new NotSslRecordException()
-                            : new SSLException("the handshake is too long"));
+                            : new SSLException("the handshake is too large"));
             ctx.close();
             return;
         } else if (received >= MAX_BYTES) {

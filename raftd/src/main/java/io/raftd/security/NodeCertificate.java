@@ -134,7 +134,9 @@ public final class NodeCertificate {
         for (X509Certificate ca : issuedBy(peers, clients)) {
             warnings.add("the clients' CA '" + Certificates.name(ca)
                     + "' is issued by the peers' CA, so its certificates can act as nodes"
-                    + (own.isOnlyForClients(ca) ? " wherever --cacert lacks it" : ""));
+                    + (own.isOnlyForClients(ca)
+                            ? " on any node whose --cacert does not list it"
+                            : ""));
         }
         for (X509Certificate ca : issuedBy(clients, peers)) {
             warnings.add("the peers' CA '" + Certificates.name(ca)
@@ -176,7 +178,7 @@ public final class NodeCertificate {
         } catch (TlsException e) {
             if (!problem.equals(e.advice())) {
                 problem = e.advice();
-                log.warn("the old TLS files stay in use: {}", problem);
+                log.warn("still using the old TLS files: {}", problem);
             }
         }
         return switched;

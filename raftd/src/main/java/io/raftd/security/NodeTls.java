@@ -136,7 +136,7 @@ public final class NodeTls {
             throw new TlsException(
                     Certificates.describe(presented) + " was presented as a client certificate,"
                             + " but "
-                            + self.node() + " has other CAs for its peers",
+                            + self.node() + " uses different CAs for its peers",
                     "upgrade " + id + ", and give it --peer-cacert, --peer-cert and --peer-key");
         }
         if (facts == null) {
@@ -185,7 +185,7 @@ public final class NodeTls {
                     List.of(),
                     new TlsException(
                             "the node requires TLS with a certificate signed by '" + clientCa()
-                                    + "', but the connection is plain",
+                                    + "', but the connection is unencrypted",
                             "run again with --tls DIR"));
         }
         return Credentials.plain(channel, audit);

@@ -54,7 +54,7 @@ public record PeerAdmission(Map<String, String> bootstrap, List<String> join) {
         throw hosts.isEmpty()
                 ? new TlsException(
                         Certificates.describe(certificate) + " claims to be " + claimedId
-                                + ", which " + self.node() + " does not know",
+                                + ", a node that " + self.node() + " does not know",
                         Step.note(
                                 "if it is a node, map it to admin under [roles] on " + self.node()))
                 : Certificates.wrongNode(certificate, claimedId, hosts.getFirst());

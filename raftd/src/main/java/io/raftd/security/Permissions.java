@@ -220,7 +220,7 @@ public final class Permissions {
     private static Denial lacksRole(
             Caller caller, Rights rights, AccessRole needed, String action) {
         String has = rights.isUser()
-                ? " lacks the role " + needed + ", which '" + action + "' needs"
+                ? " does not have the role " + needed + ", which '" + action + "' requires"
                 : " has the role " + rights.role() + ", but '" + action + "' needs " + needed;
         Advice message = Advice.of(describe(caller) + has, howToGet(needed, caller));
         return new Denial(Rejection.Cause.UNSPECIFIED, action, message, message);

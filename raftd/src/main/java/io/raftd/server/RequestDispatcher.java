@@ -150,8 +150,8 @@ public final class RequestDispatcher {
         }
         int key = longestKey(request);
         if (key > Command.MAX_KEY_BYTES) {
-            return Advice.of(
-                    "the key has " + key + " bytes; the limit is " + Command.MAX_KEY_BYTES);
+            return Advice.of("the key is too long: " + key + " bytes; the limit is "
+                    + Command.MAX_KEY_BYTES);
         }
         int value = Math.max(body.length, request.getCompareAndSet().getValue().size());
         int pair = request.hasTxn()
@@ -160,7 +160,7 @@ public final class RequestDispatcher {
                         put -> put.getKey().size() + put.getValue().size())
                 : key + value;
         if (pair > maxBytes) {
-            return Advice.of("key and value are larger than " + Phrases.size(maxBytes));
+            return Advice.of("the key and value exceed the limit of " + Phrases.size(maxBytes));
         }
         return null;
     }

@@ -88,7 +88,7 @@ public final class DataDirectory implements Storage, StorageRepair, StorageSpace
         public Options {
             if (segmentSize < 64 << 10 || segmentSize > 1 << 30) {
                 throw new IllegalArgumentException("segment size of " + segmentSize
-                        + " bytes is not within 65536 to 1073741824");
+                        + " bytes is outside the valid range 65536 to 1073741824");
             }
         }
     }

@@ -79,7 +79,10 @@ final class DirectoryRecovery {
     /** Opens the hard state and the log, checks them against each other, and repairs the log. */
     Result recover(UUID cluster, @Nullable Snapshot snapshot) {
         if (!disk.list(ROOT).contains(HardStateFile.NAME)) {
-            throw Defect.damage(HardStateFile.NAME, 0, "missing: term and vote are lost")
+            throw Defect.damage(
+                            HardStateFile.NAME,
+                            0,
+                            "the file is missing, so the term and vote are lost")
                     .failure();
         }
         @Nullable SnapshotPoint point = snapshot == null ? null : snapshot.point();
@@ -139,8 +142,9 @@ final class DirectoryRecovery {
             throw new StorageFailure(
                     StorageFailure.Kind.CORRUPT,
                     new Advice(
-                            DirectoryLayout.LOG + ": " + loss + "; the voters that it still lists"
-                                    + " cannot elect a leader without this node",
+                            DirectoryLayout.LOG + ": " + loss
+                                    + "; the voters in the remaining log cannot elect a leader"
+                                    + " without this node",
                             List.of(
                                     LogReplacement.REBUILD_IF_GROWN,
                                     Step.of("or restore the newest copy of the log")

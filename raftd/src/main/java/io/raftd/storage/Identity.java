@@ -72,14 +72,14 @@ public record Identity(
 
     public Identity {
         if (removed && cluster == null) {
-            throw new IllegalArgumentException("marked as removed, but names no cluster");
+            throw new IllegalArgumentException("marked as removed, but has no cluster id");
         }
         if (rebuilding && (removed || cluster == null)) {
             throw new IllegalArgumentException(
                     "marked as rebuilding, but not a member of a cluster");
         }
         if (parent != null && cluster == null) {
-            throw new IllegalArgumentException("has a parent, but names no cluster");
+            throw new IllegalArgumentException("has a parent, but has no cluster id");
         }
     }
 

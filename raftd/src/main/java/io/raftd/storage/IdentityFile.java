@@ -56,7 +56,8 @@ public final class IdentityFile implements FormatGuard {
         DirectoryLayout.checkFinished(names);
         if (!names.contains(Identity.FILE)) {
             if (!isNew(disk)) {
-                String reason = "missing, although a log, a hardstate or a snapshot exists";
+                String reason =
+                        "the file is missing, although a log, a hardstate or a snapshot exists";
                 throw Defect.damage(Identity.FILE, 0, reason).failure();
             }
             disk.createDirectory(DirectoryLayout.SNAPSHOTS);

@@ -37,7 +37,8 @@ public final class LogReplacement {
             Step.note("or, from a backup:").command("snapshot", "restore", "FILE"));
 
     /** The advice for a log whose lost part may have added voters. */
-    static final Step REBUILD_IF_GROWN = Step.of("if the cluster has more voters, name one:")
+    static final Step REBUILD_IF_GROWN = Step.of(
+                    "if the cluster has more voters, rebuild the log from one of them:")
             .command("log", "rebuild", StorageFailure.DATA_DIR, "-e", "HOST:PORT");
 
     private LogReplacement() {}
@@ -54,7 +55,9 @@ public final class LogReplacement {
                         alone.problem() + ", unless the damage hides a membership change",
                         List.of(
                                 REBUILD_IF_GROWN,
-                                Step.manual(ManualAction.RECOVER, "only if it has no other voters:")
+                                Step.manual(
+                                                ManualAction.RECOVER,
+                                                "only if the cluster has no other voters:")
                                         .command(RECOVER.get(0).arguments())
                                         .otherwise(),
                                 RECOVER.get(1)));
@@ -84,7 +87,7 @@ public final class LogReplacement {
         String problem = others == 0
                 ? "this node is the only voter, so no other node can supply the log"
                 : "a node cannot vote during a rebuild: " + others + " of " + voters
-                        + " voters would be left, " + needed + " are needed";
+                        + " voters would be left, but " + needed + " are needed";
         return new Advice(problem, RECOVER);
     }
 

@@ -62,10 +62,10 @@ final class AutopilotCodec {
                 || wire.getCluster().isEmpty()
                         != (wire.getCondition() == Application.Condition.EMPTY)) {
             throw new IllegalArgumentException(
-                    "an application with condition " + wire.getConditionValue()
+                    "invalid autopilot request: condition " + wire.getConditionValue()
                             + " and a cluster id of " + wire.getCluster().size() + " bytes");
         }
-        checkLimit("members that it has heard", wire.getHeardCount(), MAX_HEARD);
+        checkLimit("members that it has heard from", wire.getHeardCount(), MAX_HEARD);
         return new BootstrapMessage.Application(
                 from,
                 address,
@@ -97,7 +97,8 @@ final class AutopilotCodec {
                     AdviceInfo.parseFrom(wire.getAdvice()),
                     wire.getStatus());
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException("the advice of a referral: " + e.getMessage(), e);
+            throw new IllegalArgumentException(
+                    "invalid advice in a referral: " + e.getMessage(), e);
         }
     }
 

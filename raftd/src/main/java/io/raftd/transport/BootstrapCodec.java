@@ -80,7 +80,7 @@ final class BootstrapCodec {
                 case REFERRAL -> AutopilotCodec.decode(wire.getReferral(), from, address);
                 case KIND_NOT_SET ->
                     throw new IllegalArgumentException(
-                            "bootstrap message of a kind that is not known to this version");
+                            "this release does not support this kind of bootstrap message");
             };
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalArgumentException("bootstrap header: " + e.getMessage(), e);

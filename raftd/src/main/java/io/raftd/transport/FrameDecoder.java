@@ -125,7 +125,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
     private void charge(int bytes) throws FrameException {
         if (!budget.take(bytes - charged)) {
             throw new FrameException(
-                    ErrorCode.BUSY, "too many bytes of unfinished frames are buffered");
+                    ErrorCode.BUSY, "too much data is buffered for incomplete frames");
         }
         charged = bytes;
     }

@@ -82,8 +82,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         if (waitedMs < TIMEOUT_MS) {
             checkLater(ctx);
         } else if (loggingIn) {
-            RejectHandler.send(
-                    ctx.channel(), ErrorCode.BUSY, Advice.of("too many logins are waiting"));
+            RejectHandler.send(ctx.channel(), ErrorCode.BUSY, Advice.of("too many pending logins"));
         } else if (caller == null && tls != null) {
             // A plain refusal would tell a slow caller that this node does not use TLS.
             ctx.close();
@@ -91,7 +90,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             listener.rejectHandler.refuse(
                     ctx.channel(),
                     ErrorCode.INVALID,
-                    Advice.of("no HELLO within " + TIMEOUT_MS + " ms"));
+                    Advice.of("no HELLO received within " + TIMEOUT_MS + " ms"));
         }
     }
 
@@ -135,7 +134,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             RejectHandler.send(
                     ctx.channel(),
                     ErrorCode.MISMATCH,
-                    Advice.of(listener.local.self().node() + " belongs to no cluster yet"));
+                    Advice.of(listener.local.self().node() + " does not belong to a cluster yet"));
             return;
         }
         switch (hello.getPurpose()) {

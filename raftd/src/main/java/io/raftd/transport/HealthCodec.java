@@ -69,8 +69,8 @@ final class HealthCodec {
     /** Passes on the frame's offer, if any. Throws IllegalArgumentException if it is malformed. */
     static PeerHealth decode(Frame frame, Consumer<Offer> offered) {
         if (frame.body().length > MAX_BYTES) {
-            throw new IllegalArgumentException("a health report has " + frame.body().length
-                    + " bytes; the limit is " + MAX_BYTES);
+            throw new IllegalArgumentException("the health report is too large: "
+                    + frame.body().length + " bytes; the limit is " + MAX_BYTES);
         }
         try {
             Health wire = Health.parseFrom(frame.body());

@@ -36,7 +36,7 @@ final class InboundLink {
         if (kind == FrameKind.MESSAGE
                 && (hello.getCluster().isEmpty() || hello.getTargetDisk().isEmpty())) {
             throw new FrameException(
-                    ErrorCode.INVALID, "the HELLO of a peer names no cluster or target");
+                    ErrorCode.INVALID, "the peer's HELLO is missing the cluster id or the target");
         }
         address = hello.getAddress();
         stored = hello.getStoredAddress().isEmpty() ? hello.getAddress() : hello.getStoredAddress();
@@ -82,7 +82,8 @@ final class InboundLink {
     Input input(Frame frame) throws FrameException {
         if (frame.kind() != kind) {
             throw new FrameException(
-                    ErrorCode.INVALID, frame.kind() + " frame on a connection for " + kind);
+                    ErrorCode.INVALID,
+                    "unexpected " + frame.kind() + " frame on a connection for " + kind);
         }
         try {
             if (kind == FrameKind.MESSAGE && frame.header().length == 0) {

@@ -255,7 +255,7 @@ final class MessageCodec {
                 case LOG_END -> logEnd(wire.getLogEnd());
                 case KIND_NOT_SET ->
                     throw new IllegalArgumentException(
-                            "message of a kind that is not known to this version");
+                            "this release does not support this kind of message");
             };
         }
 
@@ -317,7 +317,7 @@ final class MessageCodec {
                 long expected = prevIndex + 1 + entries.size();
                 if (e.index() != expected) {
                     throw new IllegalArgumentException(
-                            "entry " + e.index() + " in the place of " + expected);
+                            "found entry " + e.index() + " instead of entry " + expected);
                 }
                 if (e.term() < lastTerm || e.term() > term) {
                     throw new IllegalArgumentException("entry " + e.index() + " has term "
@@ -326,7 +326,7 @@ final class MessageCodec {
                 }
                 if (previous != null && e.previousCrc() != previous.crc()) {
                     throw new IllegalArgumentException(
-                            "entry %d chains to %08x, the one before it is %08x"
+                            "entry %d expects the previous checksum %08x, but it is %08x"
                                     .formatted(e.index(), e.previousCrc(), previous.crc()));
                 }
                 entries.add(e);

@@ -455,7 +455,7 @@ public final class PeerLink implements ForwardingLink {
         if (target != null
                 && !(welcome.getNode().equals(target.node())
                         && welcome.getDisk().equals(Uuids.bytes(target.disk())))) {
-            failed("an unexpected node or disk answers there: " + welcome.getNode());
+            failed("an unexpected node or disk answered at that address: " + welcome.getNode());
             return;
         }
         int level = welcome.getFeatureLevel();
@@ -470,7 +470,10 @@ public final class PeerLink implements ForwardingLink {
         }
         answer = welcome;
         if (target == null && links.joinLinks.isDeadEnd(address, welcome)) {
-            failed(LinkFailure.OTHER, welcome.getNode() + " belongs to no cluster yet", true);
+            failed(
+                    LinkFailure.OTHER,
+                    welcome.getNode() + " does not belong to a cluster yet",
+                    true);
             return;
         }
         addresses.worked();

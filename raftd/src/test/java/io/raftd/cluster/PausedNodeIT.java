@@ -51,7 +51,7 @@ class PausedNodeIT {
             assertThat(firstLine(http, REST)).isEqualTo("HTTP/1.1 200 OK");
             assertThat(firstLine(unfinished, "")).isNull();
             assertThat(new String(silent.getInputStream().readAllBytes(), US_ASCII))
-                    .contains("no HELLO within 5000 ms");
+                    .contains("no HELLO received within 5000 ms");
         }
     }
 

@@ -52,7 +52,7 @@ class ConfigFileTest {
     @Test
     void namesLineInOldCodePage() {
         assertThat(error(NODE + "# Gr\u00f6\u00dfe", ISO_8859_1))
-                .isEqualTo("raftd: raftd.toml:4: the line is not UTF-8 text\n"
+                .isEqualTo("raftd: raftd.toml:4: the line is not valid UTF-8 text\n"
                         + "  next: save the file as UTF-8");
     }
 
@@ -78,7 +78,7 @@ class ConfigFileTest {
                 .hasSizeLessThan(5000);
         assertThat(error("[" + "a.".repeat(400_000), UTF_8)).contains(":1: invalid TOML: [a.");
         assertThat(error("#\n".repeat(600_000), UTF_8)).contains("is larger than 1 MiB");
-        assertThat(error("\0".repeat(100), UTF_8)).contains("is not text");
+        assertThat(error("\0".repeat(100), UTF_8)).contains("is not a text file");
     }
 
     @Test
@@ -91,9 +91,9 @@ class ConfigFileTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             tls = '/a'~tls.ca = '/b'      | :2: tls is already set at line 1
             tls = '/a'~[tls]              | :2: tls is already set at line 1
-            join = ['a:1'~id = 'n1'       | :1: join has a list that is not closed
-            deny = [~'a',~~[roles]        | :1: deny has a list that is not closed
-            deny = [~'a'                  | :1: deny has a list that is not closed
+            join = ['a:1'~id = 'n1'       | :1: join has an unclosed list
+            deny = [~'a',~~[roles]        | :1: deny has an unclosed list
+            deny = [~'a'                  | :1: deny has an unclosed list
             deny = [~'CN=a'~'CN=b'~]      | :3: invalid TOML: 'CN=b'
             deny = [~CN=a,~]              | :2: invalid TOML: CN=a,
             """)
@@ -132,7 +132,7 @@ class ConfigFileTest {
             ; node one               | must start with #              | # node one
             join = ["a:1" "b:2"]     | invalid TOML                   | join = ["a:1", "b:2"]
             insecure = yes           | 'yes' is not true or false     | insecure = true
-            [raftd]                  | no table [raftd]               | remove this line
+            [raftd]                  | unknown table [raftd]          | remove this line
             electionTimeout = "2s"   | no setting 'electionTimeout'   | election-timeout
             election.timeout = "2s"  | no setting 'election.timeout'  | election-timeout
             name = "n1"              | no setting 'name'              | id

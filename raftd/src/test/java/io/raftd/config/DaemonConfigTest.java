@@ -199,7 +199,7 @@ class DaemonConfigTest {
         file("id = \"n1\nlisten = 3\n");
         assertThat(refusal(file)).contains("raftd.toml:1");
         file("id = \"n1\"\n[log]\nlevel = \"info\"\n");
-        assertThat(refusal(file)).contains("raftd.toml:2: raftd has no table [");
+        assertThat(refusal(file)).contains("raftd.toml:2: unknown table [");
         file("id = 1.5\n");
         assertThat(refusal(file)).contains("raftd.toml:1: id must be one string");
         file("id = \"n1\"\nlisten = \"127.0.0.1:7001\"\ndata = \"/d\"\nmax-request = \"huge\"\n");
@@ -237,7 +237,7 @@ class DaemonConfigTest {
                 "--log-level loud | --log-level: 'loud' is not a valid value; next: error, warn",
                 "--log-format xml | --log-format: 'xml' is not a valid value; next: text or json",
                 "--advertise here | --advertise: 'here' has no port",
-                "--advertise [fe80::1%eth0]:1 | names a local interface",
+                "--advertise [fe80::1%eth0]:1 | refers to a local interface",
                 "--advertise 0.0.0.0:7001 | --advertise 0.0.0.0:7001 is a wildcard address",
                 "--bootstrap n2=h:2 | --bootstrap does not list this node, n1",
                 "--bootstrap n1 | 'n1' is not ID=HOST:PORT",
@@ -245,7 +245,7 @@ class DaemonConfigTest {
                 "--bootstrap n1=h:1,n2=h:1 | h:1 is listed twice",
                 "--bootstrap n1=h:1,-x=h:2 | '-x' is not a valid node id",
                 "--bootstrap n1=h:1,,n3=h:3 | has an empty item",
-                "--bootstrap n1=h:0 | port outside 1 to 65535",
+                "--bootstrap n1=h:0 | port outside the range 1 to 65535",
                 "--bootstrap n1=h:1 --advertise g:1 | lists n1 at h:1, but --advertise is g:1",
                 "--bootstrap n1=h:1 --join h:2 | cannot be used together",
                 "--join h | --join: 'h' has no port"
@@ -265,8 +265,8 @@ class DaemonConfigTest {
                 "--id n/1 --listen 127.0.0.1:7001 --data /d | 'n/1' is not a valid node id",
                 "--id n1 --listen 7001 --data /d | --listen: '7001' has no host",
                 "--id n1 --listen nobody.invalid:7001 --data /d | unknown host nobody.invalid",
-                "--id n1 --listen 192.0.2.1:7001 --data /d | --insecure allows it",
-                "--id n1 --listen 0.0.0.0:7001 --data /d | --insecure allows it",
+                "--id n1 --listen 192.0.2.1:7001 --data /d | pass --insecure instead",
+                "--id n1 --listen 0.0.0.0:7001 --data /d | pass --insecure instead",
                 "--id n1 --listen 0.0.0.0:7001 --data /d --insecure | add --advertise",
                 "--id n1 check --id n2 | --id is given twice"
             })

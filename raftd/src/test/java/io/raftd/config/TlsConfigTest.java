@@ -77,7 +77,7 @@ class TlsConfigTest {
                 "n2|;|raftctl tls init",
                 "n2|cacert='DIR/ca.crt'|--cert and --key are missing",
                 "n2|tls='DIR/none'|No such file",
-                "n2|tls='DIR';key='-----BEGIN secret'|the content of a PEM file",
+                "n2|tls='DIR';key='-----BEGIN secret'|expected the path of a PEM file",
                 "n2|insecure=true;join='https://10.0.0.1:7001'|--join has an address with https://",
                 "n2|insecure=true;bootstrap='n2=https://10.0.0.2:7001'|but TLS is off",
                 "n2|tls='DIR';metrics-listen='https://127.0.0.1:9100'|that port has no TLS",
@@ -86,7 +86,7 @@ class TlsConfigTest {
                 "n2|insecure=true;peer-cacert='DIR/ca.crt'|--peer-cacert has no effect without TLS",
                 "n2|tls='DIR';peer-cert='DIR/tls.crt'|--peer-key is missing",
                 "n2|tls='DIR';tls-min-version='1.1'|1.2 or 1.3",
-                "n2|tls='DIR';[roles];'issuer=CN = a'='reader'|is not a certificate subject",
+                "n2|tls='DIR';[roles];'issuer=CN = a'='reader'|is not a valid certificate subject",
                 "n2|tls='DIR';deny='web'|deny must be a list",
                 "n2|tls='DIR';[roles];a='reader';deny=['web']|put [roles] last",
                 "n2|tls='DIR';[roles];a='root'|monitor, reader, writer or admin"

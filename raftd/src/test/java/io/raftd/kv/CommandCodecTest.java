@@ -118,11 +118,11 @@ class CommandCodecTest {
             byte[] cut = Arrays.copyOf(whole, length);
             assertThatThrownBy(() -> decode(cut))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessage("command is cut off after " + length + " bytes");
+                    .hasMessage("the command is truncated after " + length + " bytes");
         }
         assertThatThrownBy(() -> decode(Arrays.copyOf(whole, whole.length + 3)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("command ends 3 bytes before its record does");
+                .hasMessage("invalid command: 3 unexpected bytes at the end of the record");
     }
 
     @ParameterizedTest
@@ -168,10 +168,10 @@ class CommandCodecTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "0 00 this raftd does not know command version 0",
-                "0 04 this raftd does not know command version 4",
-                "1 00 command kind 0 is not known to this version",
-                "1 0d command kind 13 is not known to this version",
+                "0 00 this raftd does not support command version 0",
+                "0 04 this raftd does not support command version 4",
+                "1 00 command kind 0 is not supported by this release",
+                "1 0d command kind 13 is not supported by this release",
                 "25 00 the first incomplete sequence number is 258, but must be between 1"
                         + " and the command's sequence number 256",
                 "18 80 the first incomplete sequence number is 258, but must be between 1"
@@ -179,8 +179,8 @@ class CommandCodecTest {
                 "24 09 sequence number 2309 is 1024 or more ahead of the first incomplete"
                         + " sequence number 258",
                 "34 80 the cluster time -9223372032559808505 ms is negative",
-                "42 11 the key has 4353 bytes; it must have 1 to 4096",
-                "45 03 expectation 3 is not known to this version",
+                "42 11 the key is 4353 bytes long; it must be 1 to 4096",
+                "45 03 condition kind 3 is not supported by this release",
                 "46 ff the command has a negative length: -16777213",
             })
     void errorNamesInvalidField(String patch) {
@@ -202,7 +202,7 @@ class CommandCodecTest {
         b[43] = 0;
         assertThatThrownBy(() -> CommandCodec.decode(b, 0, b.length - 1))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("the key has 0 bytes; it must have 1 to 4096");
+                .hasMessage("the key is 0 bytes long; it must be 1 to 4096");
     }
 
     @Test

@@ -192,7 +192,7 @@ class KeyValueStoreTest {
         Entry poison = log.entry(EntryType.COMMAND, bytes("\u0001poison"));
         assertThatThrownBy(() -> store.apply(poison))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("entry (1,1) holds no command: command is cut off after 7 bytes");
+                .hasMessage("entry (1,1) holds no command: the command is truncated after 7 bytes");
     }
 
     @Test

@@ -125,7 +125,7 @@ class RestoreInStateTest {
     }
 
     static Stream<Arguments> states() {
-        String no = " is not within ";
+        String no = " is outside the valid range ";
         String most = no + "0 to " + Long.MAX_VALUE;
         return Stream.of(
                 refused(raw(2), 17, "restored 2 is neither 0 nor 1"),
@@ -142,7 +142,7 @@ class RestoreInStateTest {
                 refused(
                         raw(0).int64(5, 0, 0).int8(0),
                         42,
-                        "this format version needs a restore, but none is recorded"),
+                        "this format version requires a restore record, but there is none"),
                 refused(
                         raw(0).int64(5, 0, 0).int8(1).bytes(ID).int64(-1),
                         59,
@@ -164,11 +164,11 @@ class RestoreInStateTest {
                 refused(
                         staging(1).int64(11, 2).key(bytes("k")).int32(0).key(bytes("k")),
                         116,
-                        "key is not greater than the one before"),
+                        "key is out of order"),
                 refused(
                         staging(1).int64(11, 1).key(bytes("k")).int32(172).bytes(new byte[172]),
                         114,
-                        "more is staged than the 300 bytes announced"));
+                        "the staged restore exceeds its announced size of 300 bytes"));
     }
 
     private static Arguments refused(RawState raw, int at, String what) {

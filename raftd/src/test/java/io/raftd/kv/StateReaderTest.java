@@ -88,41 +88,47 @@ class StateReaderTest {
     }
 
     static Stream<Arguments> headers() {
-        String most = " is not within 0 to " + Long.MAX_VALUE;
+        String most = " is outside the valid range 0 to " + Long.MAX_VALUE;
         return Stream.of(
-                refused(new RawState().int8(0), 0, "version 0 is not known to this version"),
-                refused(new RawState().int8(6), 0, "version 6 is not known to this version"),
+                refused(new RawState().int8(0), 0, "version 0 is not supported by this release"),
+                refused(new RawState().int8(6), 0, "version 6 is not supported by this release"),
                 refused(RawState.of(-1, 0, 0), 1, "applied index -1" + most),
                 refused(RawState.of(0, -1, 0), 9, "cluster time -1" + most),
                 refused(RawState.of(0, 0, -1), 17, "revision -1" + most),
                 refused(raw().int64(-1), 25, "number of items -1" + most),
                 refused(raw().int64(0, -1), 33, "number of sessions -1" + most),
                 refused(raw().int64(0, 0, 77), 41, "the digest does not match the state"),
-                refused(raw().int64(Long.MAX_VALUE), 33, "it is cut off in a field of 2 bytes"),
-                refused(raw().int64(0, Long.MAX_VALUE), 41, "it is cut off in a field of 16 bytes"),
+                refused(raw().int64(Long.MAX_VALUE), 33, "truncated in a field of 2 bytes"),
+                refused(raw().int64(0, Long.MAX_VALUE), 41, "truncated in a field of 16 bytes"),
                 refused(
                         raw().int64(0, 0, KeyValueStore.hash(5, 10), 8),
                         49,
-                        "the applied index is not 9 as in the header"),
+                        "the applied index does not match index 9 in the header"),
                 refused(
                         raw().int64(0, 0, KeyValueStore.hash(5, 10), 9).int8(0),
                         57,
-                        "extra bytes follow its end"));
+                        "unexpected bytes after the end"));
     }
 
     static Stream<Arguments> items() {
-        String order = "key is not greater than the one before";
+        String order = "key is out of order";
         RawState after = raw().int64(2).item(item(bytes("k")));
         int longestValue = LONGEST - 48 - 44 - 4 - 1;
-        String value = " bytes is not within 0 to " + longestValue;
-        String no = " is not within ";
+        String value = " bytes, expected 0 to " + longestValue;
+        String no = " is outside the valid range ";
         return Stream.of(
-                refused(raw().int64(1).int16(0), 33, "key of 0 bytes is not within 1 to 4096"),
+                refused(
+                        raw().int64(1).int16(0),
+                        33,
+                        "invalid key length: 0 bytes, expected 1 to 4096"),
                 refused(
                         raw().int64(1).int16(4097),
                         33,
-                        "key of 4097 bytes is not within 1 to 4096"),
-                refused(raw().int64(1).int16(-1), 33, "key of 65535 bytes is not within 1 to 4096"),
+                        "invalid key length: 4097 bytes, expected 1 to 4096"),
+                refused(
+                        raw().int64(1).int16(-1),
+                        33,
+                        "invalid key length: 65535 bytes, expected 1 to 4096"),
                 refused(raw().int64(2).item(item(bytes("k"))).key(bytes("k")), 66, order),
                 refused(raw().int64(2).item(item(bytes("k"))).key(bytes("j")), 66, order),
                 refused(
@@ -132,19 +138,19 @@ class StateReaderTest {
                 refused(
                         after.key(bytes("kk")).int32(-1),
                         68,
-                        "value of -1 bytes is not within 0 to " + (longestValue - 1)),
+                        "invalid value length: -1 bytes, expected 0 to " + (longestValue - 1)),
                 refused(
                         raw().int64(1).key(bytes("k")).int32(Integer.MAX_VALUE),
                         36,
-                        "value of " + Integer.MAX_VALUE + value),
+                        "invalid value length: " + Integer.MAX_VALUE + value),
                 refused(
                         raw().int64(1).key(bytes("k")).int32(longestValue + 1),
                         36,
-                        "value of " + (longestValue + 1) + value),
+                        "invalid value length: " + (longestValue + 1) + value),
                 refused(
                         raw().int64(1).key(bytes("k")).int32(longestValue).bytes(new byte[99]),
                         40,
-                        "it is cut off in a field of " + longestValue + " bytes"),
+                        "truncated in a field of " + longestValue + " bytes"),
                 refused(rawItem().int64(0), 40, "create revision 0" + no + "1 to 5"),
                 refused(rawItem().int64(6), 40, "create revision 6" + no + "1 to 5"),
                 refused(rawItem().int64(3, 2), 48, "mod revision 2" + no + "3 to 5"),
@@ -153,41 +159,46 @@ class StateReaderTest {
     }
 
     static Stream<Arguments> sessions() {
-        String expires = " ms as seen from 10 ms";
-        String window = " is not within 1024 of the first incomplete 3, or not greater than the one"
-                + " before";
+        String expires = " ms, at cluster time 10 ms";
+        String window = " is out of order, or not within 1024 of the first incomplete one, 3";
         RawState two = raw().int64(0, 2).bytes(ID).int64(LIFETIME, 1).int16(0);
         return Stream.of(
-                refused(two.bytes(ID), 75, "session is not greater than the one before"),
+                refused(two.bytes(ID), 75, "session is out of order"),
                 refused(
                         raw().int64(0, 1).bytes(ID).int64(LIFETIME - 1),
                         57,
-                        "no session expires at " + (LIFETIME - 1) + expires),
+                        "invalid session expiry: " + (LIFETIME - 1) + expires),
                 refused(
                         raw().int64(0, 1).bytes(ID).int64(10 + 2 * LIFETIME),
                         57,
-                        "no session expires at " + (10 + 2 * LIFETIME) + expires),
+                        "invalid session expiry: " + (10 + 2 * LIFETIME) + expires),
                 refused(
                         raw().int64(0, 1).bytes(ID).int64(LIFETIME, 0),
                         65,
-                        "first incomplete 0 is not within 1 to " + Long.MAX_VALUE),
+                        "first incomplete 0 is outside the valid range 1 to " + Long.MAX_VALUE),
                 refused(rawSession().int16(1025), 73, "1025 answers > 1024"),
                 refused(rawSession().int16(-1), 73, "65535 answers > 1024"),
-                refused(rawSession().int16(1).int64(2), 75, "sequence 2" + window),
-                refused(rawSession().int16(1).int64(1027), 75, "sequence 1027" + window),
-                refused(rawSession().int16(1).int64(-1), 75, "sequence -1" + window),
-                refused(rawSession().int16(2).int64(3).int8(3).int64(3), 84, "sequence 3" + window),
+                refused(rawSession().int16(1).int64(2), 75, "sequence number 2" + window),
+                refused(rawSession().int16(1).int64(1027), 75, "sequence number 1027" + window),
+                refused(rawSession().int16(1).int64(-1), 75, "sequence number -1" + window),
+                refused(
+                        rawSession().int16(2).int64(3).int8(3).int64(3),
+                        84,
+                        "sequence number 3" + window),
                 refused(
                         rawSession().int16(2).int64(1026).int8(3).int64(4),
                         84,
-                        "sequence 4" + window));
+                        "sequence number 4" + window));
     }
 
     static Stream<Arguments> answers() {
-        String no = " is not within ";
+        String no = " is outside the valid range ";
         return Stream.of(
-                refused(rawAnswer().int8(0), 83, "result 0 is not known to this version"),
-                refused(rawAnswer().int8(10), 83, "result 10 is not known to this version"),
+                refused(rawAnswer().int8(0), 83, "result kind 0 is not supported by this release"),
+                refused(
+                        rawAnswer().int8(10),
+                        83,
+                        "result kind 10 is not supported by this release"),
                 refused(rawAnswer().int8(1).int64(-1), 84, "revision -1" + no + "0 to 5"),
                 refused(rawAnswer().int8(1).int64(6), 84, "revision 6" + no + "0 to 5"),
                 refused(rawAnswer().int8(1).int64(5).int8(2), 92, "existed 2 is neither 0 nor 1"),
@@ -214,8 +225,9 @@ class StateReaderTest {
         RawState raw = raw().int64(0, 1).bytes(ID).int64(LIFETIME, last).int16(2);
         assertRefused(
                 raw.int64(last).int8(3).int64(last).int8(3).toByteArray(),
-                "state, byte 84: sequence " + last + " is not within 1024 of the first incomplete "
-                        + last + ", or not greater than the one before");
+                "state, byte 84: sequence number " + last
+                        + " is out of order, or not within 1024 of the first incomplete one, "
+                        + last);
     }
 
     @Test
@@ -225,7 +237,7 @@ class StateReaderTest {
             byte[] cut = Arrays.copyOf(state, length);
             assertThatThrownBy(() -> read(cut))
                     .isInstanceOf(IOException.class)
-                    .hasMessageMatching("state, byte \\d+: it is cut off in a field of \\d+ bytes");
+                    .hasMessageMatching("state, byte \\d+: truncated in a field of \\d+ bytes");
         }
     }
 
@@ -233,7 +245,7 @@ class StateReaderTest {
     void rejectsTrailingBytes() throws IOException {
         byte[] state = small();
         byte[] longer = Arrays.copyOf(state, state.length + 1);
-        assertRefused(longer, "state, byte " + state.length + ": extra bytes follow its end");
+        assertRefused(longer, "state, byte " + state.length + ": unexpected bytes after the end");
     }
 
     @Test

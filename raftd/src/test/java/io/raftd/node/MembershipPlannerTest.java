@@ -205,11 +205,11 @@ class MembershipPlannerTest {
     @Test
     void refusesToAddMemberWithAnotherRoleOrAddress() {
         voters("n1", "n2").learners("n4");
-        refused(Reason.UNSAFE, add("n2"), "n2 is a voter already", "raftctl member demote n2");
+        refused(Reason.UNSAFE, add("n2"), "n2 is already a voter", "raftctl member demote n2");
         refused(
                 Reason.UNSAFE,
                 new AddLearner(new Member(replica("n4"), "n5:1"), false, 0, false),
-                "n4 is a member at n4:1, not at n5:1",
+                "n4 is already a member at n4:1, not at n5:1",
                 "raftctl member update n4 n5:1");
     }
 
@@ -220,18 +220,18 @@ class MembershipPlannerTest {
         refused(
                 Reason.UNSAFE,
                 add("n2+2"),
-                "n2 is a voter already, on another disk",
+                "n2 is already a voter, with a different disk",
                 "raftctl member replace n2 n2 n2:1");
         refused(
                 Reason.UNSAFE,
                 add("n4+2"),
-                "n4 is a learner already, on another disk",
+                "n4 is already a learner, with a different disk",
                 "raftctl member remove n4");
-        refused(Reason.UNSAFE, inPlace("n4+2"), "n4 is a learner already");
+        refused(Reason.UNSAFE, inPlace("n4+2"), "n4 is already a learner");
         refused(
                 Reason.UNSAFE,
                 new AddLearner(new Member(replica("n5"), "n2:1"), false, 0, false),
-                "n2:1 is the address of n2 already");
+                "n2:1 is already used by n2");
         refused(
                 Reason.UNSAFE,
                 new AddLearner(
@@ -249,13 +249,13 @@ class MembershipPlannerTest {
         refused(
                 Reason.UNSAFE,
                 inPlace("n3+3"),
-                "is waiting to replace n3/",
+                "is already waiting to replace n3/",
                 "raftctl member remove " + replica("n3+2"));
         refused(Reason.NOT_FOUND, inPlace("n5"), "no member 'n5'");
         refused(
                 Reason.UNSAFE,
                 new AddLearner(new Member(replica("n2+2"), "n1:1"), true, 0, false),
-                "n1:1 is the address of n1 already");
+                "n1:1 is already used by n1");
     }
 
     @Case("S33")
@@ -283,7 +283,7 @@ class MembershipPlannerTest {
         assertThat(next.after()).isEqualTo(new Margin(4, 4, 1));
         assertThat(next.checks())
                 .containsExactly(
-                        "n4 keeps up with the leader",
+                        "n4 is keeping up with the leader",
                         "the change leaves 4 of 4 voters up, 3 needed");
         unchanged(new Promote(name("n2")));
         refused(Reason.NOT_FOUND, new Promote(name("n9")), "no member 'n9'");
@@ -303,7 +303,7 @@ class MembershipPlannerTest {
                 "n4 has not caught up",
                 "raftctl wait caught-up=n4");
         silent("n4");
-        refused(Reason.UNSAFE, new Promote(name("n4")), "n4 does not answer the leader");
+        refused(Reason.UNSAFE, new Promote(name("n4")), "n4 is not answering the leader");
     }
 
     @Test
@@ -314,7 +314,7 @@ class MembershipPlannerTest {
         unsafe(
                 new Promote(name("n4")),
                 "no quorum: 1 of 4 voters up, 3 needed",
-                "n5 does not answer");
+                "n5 is not answering");
     }
 
     @Test
@@ -360,7 +360,7 @@ class MembershipPlannerTest {
                 new Remove(name("n2")),
                 "removing n2 would stop all writes",
                 "leaves 1 of 2 voters up, 2 needed",
-                "n3 does not answer");
+                "n3 is not answering");
         unsafe(new Remove(name("n1")), "would stop all writes", "leaves 1 of 2 voters up");
         unsafe(
                 new Demote(name("n2")),
@@ -370,7 +370,7 @@ class MembershipPlannerTest {
                 new Reconfigure(List.of(seat("n1", "n1:1"), seat("n3", "n3:1"))),
                 "this would stop all writes",
                 "leaves 1 of 2 voters up, 2 needed",
-                "n3 does not answer");
+                "n3 is not answering");
     }
 
     @Test
@@ -452,10 +452,7 @@ class MembershipPlannerTest {
         expect(new Update(name("n4"), "x:1", false), "n1 n2 n3", "n4@x:1");
         unchanged(new Update(name("n2"), "n2:1", false));
         refused(Reason.NOT_FOUND, new Update(name("n9"), "x:1", true), "no member 'n9'");
-        refused(
-                Reason.UNSAFE,
-                new Update(name("n2"), "n3:1", false),
-                "n3:1 is the address of n3 already");
+        refused(Reason.UNSAFE, new Update(name("n2"), "n3:1", false), "n3:1 is already used by n3");
     }
 
     @Test
@@ -518,7 +515,7 @@ class MembershipPlannerTest {
                 new Reconfigure(IntStream.range(0, 256)
                         .mapToObj(i -> seat("m" + i, "m" + i + ":1"))
                         .toList()),
-                "256 voters are too many");
+                "too many voters: 256");
         refused(Reason.UNSAFE, new Reconfigure(List.of(seat("n1", "n1:1"))), "two members");
         expect(new Reconfigure(List.of(seat("n1+2", "n1:1"), seat("n2", "n2:1"))), "n1+2 n2", "");
     }

@@ -159,7 +159,7 @@ class ConfigurationCodecTest {
             byte[] cut = Arrays.copyOf(b, n);
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> ConfigurationCodec.decode(cut))
-                    .withMessage("configuration is cut off at byte " + n);
+                    .withMessage("configuration is truncated at byte " + n);
         }
     }
 
@@ -168,7 +168,8 @@ class ConfigurationCodecTest {
         byte[] b = ConfigurationCodec.encode(SIMPLE);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ConfigurationCodec.decode(Arrays.copyOf(b, b.length + 1)))
-                .withMessage("configuration ends at byte " + b.length + " of " + (b.length + 1));
+                .withMessage("configuration has trailing data after byte " + b.length + " of "
+                        + (b.length + 1));
     }
 
     @Test
@@ -193,7 +194,7 @@ class ConfigurationCodecTest {
                 .withMessageContaining("version 6");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ConfigurationCodec.decode(new byte[] {1, 2, 0, 0}))
-                .withMessage("configuration has a flag of 2 at byte 1");
+                .withMessage("configuration has an invalid flag 2 at byte 1");
     }
 
     /** The encoding is canonical: any accepted input re-encodes to the same bytes. */

@@ -83,7 +83,7 @@ class EntryTest {
     void everyTruncationIsADefect() {
         byte[] b = bytes(GOLDEN);
         for (int n = 0; n < b.length; n++) {
-            assertThat(Entry.defect(b, 0, n)).as("%s bytes", n).contains("cut off after " + n);
+            assertThat(Entry.defect(b, 0, n)).as("%s bytes", n).contains("truncated after " + n);
         }
     }
 
@@ -116,7 +116,7 @@ class EntryTest {
         crc.update(b, 8, b.length - 8);
         Binary.putInt(b, 4, (int) crc.getValue());
         assertThat(Entry.defect(b, 0, b.length))
-                .contains("is not known here")
+                .contains("unsupported record")
                 .contains(" " + value);
     }
 
@@ -129,7 +129,7 @@ class EntryTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(
                         () -> Entry.encode(EntryType.COMMAND, place, new byte[payload.length + 1]))
-                .withMessage("the record has 16777217 bytes; the limit is 16777216");
+                .withMessage("the record is too large: 16777217 bytes; the limit is 16777216");
     }
 
     @Test

@@ -372,11 +372,11 @@ class ReadLeaseTest {
     void rejectsDurationOrDriftOutOfRange() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new ReadLease(9, 1))
-                .withMessage("a read lease of 9 ms is not within 10 ms to 600000 ms");
+                .withMessage("a read lease of 9 ms is outside the valid range 10 ms to 600000 ms");
         assertThatIllegalArgumentException().isThrownBy(() -> new ReadLease(600_001, 1));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new ReadLease(10, 0))
-                .withMessage("a drift of 0 ppm is not within 1 to 10000000");
+                .withMessage("a drift of 0 ppm is outside the valid range 1 to 10000000");
         assertThatIllegalArgumentException().isThrownBy(() -> new ReadLease(10, 10_000_001));
     }
 

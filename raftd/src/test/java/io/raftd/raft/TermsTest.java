@@ -206,6 +206,6 @@ class TermsTest {
         n1.advance(10, 0);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> n1.advance(9, 0))
-                .withMessage("time went back from 10 ns to 9 ns");
+                .withMessage("the clock went backwards from 10 ns to 9 ns");
     }
 }

@@ -100,7 +100,7 @@ class CertificateRuleTest {
         assertThat(policy.nearMisses(web).values())
                 .singleElement()
                 .asString()
-                .contains("states the role writer");
+                .contains("already contains the role writer");
     }
 
     @ParameterizedTest
@@ -111,8 +111,8 @@ class CertificateRuleTest {
                 "web-*|wildcards",
                 "O=Example,CN=*|wildcards",
                 "web\u200b|invisible",
-                "IP:db.example|not one IP name",
-                "DNS:a.example, DNS:b.example|not one DNS name",
+                "IP:db.example|not a single valid IP name",
+                "DNS:a.example, DNS:b.example|not a single valid DNS name",
                 "3A:F1:09:7C:55:E2:10:8B:44|serial numbers",
                 "pki/web/tls.crt|a file",
                 "\"web\"|quotes",

@@ -164,7 +164,7 @@ class NodeTlsTest {
         Connection client = new Connection(tls, engine(files(ca, "n2", 1), TlsCredentials.ALPN));
         assertThatThrownBy(() ->
                         tls.checkPeer(client.node, client.caller.getNow(), "n2", "h", SELF, null))
-                .hasMessageContaining("has other CAs for its peers");
+                .hasMessageContaining("uses different CAs for its peers");
 
         TlsFiles n2 = files(peers, "n2", 1);
         Connection peer = new Connection(tls, engine(n2, TlsCredentials.PEER_ALPN));

@@ -147,7 +147,7 @@ class AutopilotScenarioTest {
         dead.move("127.0.0.1:9");
         spare.start();
         world.run(MINUTE);
-        assertBlocked("is the address of " + dead.id());
+        assertBlocked("is already used by " + dead.id());
     }
 
     @Test
@@ -244,7 +244,7 @@ class AutopilotScenarioTest {
                         () -> {});
         spare.start();
         world.run(MINUTE);
-        assertBlocked("has not reached it");
+        assertBlocked("has not been able to connect to it");
     }
 
     @Test
@@ -259,7 +259,9 @@ class AutopilotScenarioTest {
         }
         world.run(MINUTE);
         assertThat(steps).isEmpty();
-        assertThat(status(spare).alarms().hint()).asString().contains("lacks --autopilot");
+        assertThat(status(spare).alarms().hint())
+                .asString()
+                .contains("is running without --autopilot");
     }
 
     @Test

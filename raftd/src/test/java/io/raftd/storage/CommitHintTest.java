@@ -134,7 +134,7 @@ class CommitHintTest {
         assertThat(opened.notes())
                 .singleElement()
                 .asString()
-                .contains("lacks the committed entry " + entry);
+                .contains("is missing the committed entry " + entry);
     }
 
     @Test

@@ -94,7 +94,7 @@ class CompactionTest {
             }
             assertThatThrownBy(() -> d.storage().read(first - 1, 1))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessage("index %d is not within %d to 13", first - 1, first);
+                    .hasMessage("index %d is outside the log's range %d to 13", first - 1, first);
             assertThat(open(d.files.powerLost()).recovered().log())
                     .isEqualTo(new LogSummary(
                             first,

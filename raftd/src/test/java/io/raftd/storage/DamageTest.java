@@ -252,7 +252,8 @@ class DamageTest {
     @Test
     void detectsMissingTruncatedOrForeignHardState() {
         assertThat(refused(changed(f -> f.remove(HardStateFile.NAME))))
-                .hasMessageStartingWith("hardstate: offset 0: missing: term and vote are lost");
+                .hasMessageStartingWith(
+                        "hardstate: offset 0: the file is missing, so the term and vote are lost");
         assertThat(refused(changed(f -> f.put(HardStateFile.NAME, new byte[0]))))
                 .hasMessageStartingWith("hardstate: offset 0: both copies");
         byte[] half = Arrays.copyOf(d.files.bytes(HardStateFile.NAME), HardStateFile.COPY);
@@ -279,10 +280,12 @@ class DamageTest {
     void rejectsMissingOrOverlappingSegments() {
         assertThat(refused(changed(f -> f.remove(middle))))
                 .hasMessageStartingWith(d.newest()
-                        + ": offset 0: begins with index 11, but indexes from 9 on are missing");
+                        + ": offset 0: begins with index 11, but the preceding entries"
+                        + " from index 9 onwards are missing");
         assertThat(refused(changed(f -> f.remove(FIRST))))
                 .hasMessageStartingWith(middle
-                        + ": offset 0: begins with index 9, but indexes from 1 on are missing");
+                        + ": offset 0: begins with index 9, but the preceding entries from"
+                        + " index 1 onwards are missing");
         assertThat(refused(changed(f -> {
                     f.remove(FIRST);
                     f.remove(middle);
@@ -297,15 +300,17 @@ class DamageTest {
                 .append(1, 27_000)
                 .append(1, 1000);
         assertThat(refused(changed(f -> f.put(FIRST, longer.files.bytes(FIRST)))))
-                .hasMessageContaining("log/00000000000000000009.log: offset 0: begins with index 9,"
-                        + " but the files before it reach index 9");
+                .hasMessageContaining(
+                        "log/00000000000000000009.log: offset 0: begins with index 9, but overlaps"
+                                + " earlier files that end at index 9");
     }
 
     @Case("S43")
     @Test
     void rejectsMisnamedOrTruncatedSegments() {
         assertThat(refused(changed(f -> f.put(d.newest(), f.bytes(middle)))))
-                .hasMessageStartingWith(d.newest() + ": offset 0: the header belongs to " + middle);
+                .hasMessageStartingWith(d.newest()
+                        + ": offset 0: the header belongs to a different file, " + middle);
         assertThat(refused(changed(f -> f.put("log/notes.txt", new byte[3]))))
                 .hasMessage("log/notes.txt: offset 0: not a log segment; next: move the file"
                         + " out of the data directory; if it is a renamed log segment,"
@@ -316,10 +321,10 @@ class DamageTest {
         assertThat(refused(changed(
                         f -> f.put(d.newest(), Arrays.copyOf(f.bytes(d.newest()), 100)))))
                 .hasMessageStartingWith(d.newest()
-                        + ": offset 0: segment header of 4096 bytes is cut off after 100");
+                        + ": offset 0: segment header of 4096 bytes is truncated after 100");
         assertThat(refused(changed(f -> f.put(middle, Arrays.copyOf(f.bytes(middle), 4096 + 500)))))
                 .hasMessageStartingWith(
-                        middle + ": offset 4096: index 9: record of 20048 bytes is cut off");
+                        middle + ": offset 4096: index 9: record of 20048 bytes is truncated");
     }
 
     @Case("S43")
@@ -340,8 +345,8 @@ class DamageTest {
         assertThat(temporary.list("log")).hasSize(3);
         assertThat(refused(changed(f -> f.put("log/00000000000000000019.log", new byte[0]))))
                 .hasMessageStartingWith(
-                        "log/00000000000000000019.log: offset 0: begins with index 19,"
-                                + " but indexes from 17 on are missing before it");
+                        "log/00000000000000000019.log: offset 0: begins with index 19, but the"
+                                + " preceding entries from index 17 onwards are missing");
     }
 
     /** Overwrites a record with a valid copy of the previous record. */

@@ -75,7 +75,7 @@ class DataDirectoryTest {
         assertThat(refused(d.files).kind()).isEqualTo(Kind.CORRUPT);
         d.files.remove(HardStateFile.NAME);
         assertThat(refused(d.files))
-                .hasMessageStartingWith("identity: offset 0: missing, although a log");
+                .hasMessageStartingWith("identity: offset 0: the file is missing, although a log");
         d.files.remove(FIRST);
         assertThat(open(d.files).recovered().cluster()).isNull();
     }
@@ -137,7 +137,7 @@ class DataDirectoryTest {
         }
         assertThatThrownBy(() -> d.storage().read(0, 10))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("index 0 is not within 1 to 19");
+                .hasMessage("index 0 is outside the log's range 1 to 19");
         assertThatThrownBy(() -> d.storage().read(20, 10))
                 .isInstanceOf(IllegalArgumentException.class);
     }

@@ -90,7 +90,7 @@ class FormatTest {
         String whole = text + "crc32c %08x\n".formatted(crc.getValue());
         assertThatThrownBy(() -> Identity.decode(whole.getBytes(US_ASCII)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("marked as removed, but names no cluster");
+                .hasMessage("marked as removed, but has no cluster id");
     }
 
     @Test
@@ -109,7 +109,7 @@ class FormatTest {
         assertThat(Identity.decode(restored.retired().encode()))
                 .isEqualTo(new Identity(1, "n1", DISK, CLUSTER, true, false, parent));
         assertThatThrownBy(() -> new Identity(1, "n1", DISK, null, false, false, parent))
-                .hasMessage("has a parent, but names no cluster");
+                .hasMessage("has a parent, but has no cluster id");
     }
 
     @Test

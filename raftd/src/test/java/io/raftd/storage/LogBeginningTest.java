@@ -151,13 +151,16 @@ class LogBeginningTest {
             }));
             assertThat(failure.kind()).isEqualTo(Kind.CORRUPT);
             assertThat(failure)
-                    .hasMessageStartingWith(SEVENTH + ": offset 0: begins with index 7, but"
-                            + " indexes from " + (index + 1) + " on are missing before it;")
+                    .hasMessageStartingWith(SEVENTH
+                            + ": offset 0: begins with index 7, but the preceding"
+                            + " entries from index "
+                            + (index + 1) + " onwards are missing;")
                     .hasMessageContaining("raftctl log rebuild");
         }
         assertThat(refused(changed(image -> remove(image, 1, 4))))
-                .hasMessageStartingWith(SEVENTH + ": offset 0: begins with index 7, but"
-                        + " indexes from 1 on are missing before it");
+                .hasMessageStartingWith(SEVENTH
+                        + ": offset 0: begins with index 7, but the preceding entries from"
+                        + " index 1 onwards are missing");
     }
 
     @Case("S43")
@@ -169,8 +172,9 @@ class LogBeginningTest {
                         put(image, taken);
                         remove(image, 4, 7);
                     })))
-                    .hasMessageStartingWith("log/00000000000000000010.log: offset 0: begins with"
-                            + " index 10, but indexes from 4 on are missing before it");
+                    .hasMessageStartingWith(
+                            "log/00000000000000000010.log: offset 0: begins with index 10, but the"
+                                    + " preceding entries from index 4 onwards are missing");
         }
     }
 
@@ -195,7 +199,7 @@ class LogBeginningTest {
         byte[] header = Arrays.copyOf(small.files.bytes(FIRST), SegmentHeader.BYTES);
         small.files.put(FIRST, header);
         assertThat(refused(small.files))
-                .hasMessageStartingWith(FIRST + ": offset 0: the log has no entry, not even");
+                .hasMessageStartingWith(FIRST + ": offset 0: the log is empty: even");
     }
 
     /**
@@ -227,7 +231,7 @@ class LogBeginningTest {
             assertReset(
                     image,
                     taken.snapshot(),
-                    "log: has term 1 at snapshot (" + index + ",2); started"
+                    "log: has the conflicting term 1 at snapshot (" + index + ",2); started"
                             + " a new log after the snapshot");
             assertThat(image.list("log")).hasSize(1);
         }
@@ -362,8 +366,9 @@ class LogBeginningTest {
                     System.arraycopy(
                             header.encode(), 0, image.bytes(SEVENTH), 0, SegmentHeader.BYTES);
                 })))
-                .hasMessageStartingWith(SEVENTH + ": offset 0: begins with index 7, but indexes"
-                        + " from 4 on are missing before it");
+                .hasMessageStartingWith(SEVENTH
+                        + ": offset 0: begins with index 7, but the preceding entries from"
+                        + " index 4 onwards are missing");
     }
 
     @Test

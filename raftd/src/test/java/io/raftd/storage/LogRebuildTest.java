@@ -229,7 +229,7 @@ class LogRebuildTest {
     void refusesNodeThatIsNotAMember() {
         CrashableFiles withoutCluster = new CrashableFiles();
         open(withoutCluster);
-        verdict(withoutCluster, Verdict.REFUSED, "belongs to no cluster");
+        verdict(withoutCluster, Verdict.REFUSED, "does not belong to a cluster");
         d.storage().retire();
         verdict(damagedAnyway(d.files.powerLost()), Verdict.REFUSED, "was removed");
     }

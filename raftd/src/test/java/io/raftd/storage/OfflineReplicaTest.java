@@ -200,7 +200,7 @@ class OfflineReplicaTest {
         TestDirectory.open(files);
         assertThatThrownBy(() -> OfflineReplica.read(files))
                 .isInstanceOf(StorageFailure.class)
-                .hasMessageContaining("belongs to no cluster");
+                .hasMessageContaining("does not belong to a cluster");
         files.put(Identity.FILE, new byte[3]);
         assertThatThrownBy(() -> OfflineReplica.read(files))
                 .isInstanceOf(StorageFailure.class)

@@ -60,7 +60,7 @@ class OlderCopyTest {
         assertThat(opened.notes())
                 .singleElement()
                 .asString()
-                .startsWith("log: ends with index 5 and lacks the committed entry (9,1)")
+                .startsWith("log: ends with index 5 and is missing the committed entry (9,1)")
                 .contains("does not vote until it has caught up");
     }
 
@@ -139,7 +139,7 @@ class OlderCopyTest {
 
         assertThat(failure.kind()).isEqualTo(Kind.CORRUPT);
         assertThat(failure)
-                .hasMessageContaining("lacks the committed entry (4,1)")
+                .hasMessageContaining("is missing the committed entry (4,1)")
                 .hasMessageContaining("restore the newest copy of the log")
                 .hasMessageContaining("next: if the cluster has more voters")
                 .hasMessageContaining("delete the file commit");

@@ -216,8 +216,9 @@ class SnapshotDirectoryTest extends SnapshotFixture {
         CrashableFiles image = d.files.killed();
         Opened opened = open(image);
         assertThat(opened.notes())
-                .containsExactly("snapshots/00000000000000000009-1.snap.tmp: offset 0:"
-                        + " a snapshot that was not finished; removed");
+                .containsExactly(
+                        "snapshots/00000000000000000009-1.snap.tmp: offset 0: an incomplete"
+                                + " snapshot; removed");
         assertThat(open(image.powerLost()).notes()).isEmpty();
         assertThat(image.powerLost().list("snapshots")).isEmpty();
     }
@@ -271,8 +272,8 @@ class SnapshotDirectoryTest extends SnapshotFixture {
                 .hasMessageStartingWith(foreign.file() + ": offset 0: belongs to cluster 00000000-")
                 .hasMessageContaining("not " + CLUSTER);
         assertThat(refusedWith(image -> image.put(taken(8).file(), taken(9).bytes())))
-                .hasMessageStartingWith(
-                        taken(8).file() + ": offset 0: the header belongs to " + taken(9).file());
+                .hasMessageStartingWith(taken(8).file()
+                        + ": offset 0: the header belongs to a different file, " + taken(9).file());
         UUID disk = open(d.files.powerLost()).recovered().self().disk();
         assertThat(refusedWith(image -> {
                     image.put(Identity.FILE, new Identity("n1", disk, null).encode());
@@ -286,7 +287,7 @@ class SnapshotDirectoryTest extends SnapshotFixture {
                     image.list("log").forEach(name -> image.remove("log/" + name));
                     image.put(taken(9).file(), taken(9).bytes());
                 }))
-                .hasMessageStartingWith("identity: offset 0: missing, although");
+                .hasMessageStartingWith("identity: offset 0: the file is missing, although");
     }
 
     @Test

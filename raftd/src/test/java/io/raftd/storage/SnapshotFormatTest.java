@@ -217,12 +217,13 @@ class SnapshotFormatTest {
     void detectsTruncationAndTrailingBytes() {
         for (int size = 0; size < SMALL.bytes().length; size++) {
             DamagedSnapshotException damage = damage(Arrays.copyOf(SMALL.bytes(), size));
-            assertThat(damage).as("%d bytes", size).hasMessageContaining("is cut off after");
+            assertThat(damage).as("%d bytes", size).hasMessageContaining("is truncated after");
             assertThat(damage.offset()).isLessThanOrEqualTo(size);
         }
         byte[] longer = Arrays.copyOf(SMALL.bytes(), SMALL.bytes().length + 1);
         assertThat(damage(longer))
-                .hasMessage("offset " + SMALL.bytes().length + ": extra bytes follow the end");
+                .hasMessage("offset " + SMALL.bytes().length
+                        + ": unexpected bytes after the end of the snapshot");
     }
 
     @Test
@@ -238,9 +239,10 @@ class SnapshotFormatTest {
         SnapshotReader unhashed = new SnapshotReader(new ByteArrayInputStream(padded), false);
         unhashed.end();
         assertThat(unhashed.checksums().isSameFile(first.checksums())).isTrue();
-        assertThat(damage(Arrays.copyOf(padded, padded.length + 1))).hasMessageContaining("extra");
+        assertThat(damage(Arrays.copyOf(padded, padded.length + 1)))
+                .hasMessageContaining("unexpected bytes");
         padded[padded.length - 1] ^= 1;
-        assertThat(damage(padded)).hasMessageContaining("extra");
+        assertThat(damage(padded)).hasMessageContaining("unexpected bytes");
     }
 
     @Test
@@ -292,13 +294,15 @@ class SnapshotFormatTest {
         byte[] huge = SMALL.bytes().clone();
         ByteBuffer.wrap(huge).putInt(16, Integer.MAX_VALUE);
         assertThat(damage(huge))
-                .hasMessage("offset 0: header length 2147483647 is not within 80 to 1048576");
+                .hasMessage("offset 0: header length 2147483647 is outside the valid"
+                        + " range 80 to 1048576");
         byte[] later = SMALL.bytes().clone();
         ByteBuffer.wrap(later).putInt(8, 2);
         int header = ByteBuffer.wrap(later).getInt(16);
         ByteBuffer.wrap(later).putInt(12, SnapshotHeader.crc(Arrays.copyOf(later, header)));
         assertThat(damage(later))
-                .hasMessage("offset 0: snapshot format 2 is not known to this version of raftd");
+                .hasMessage(
+                        "offset 0: snapshot format 2 is not supported by this release of raftd");
     }
 
     @Test
@@ -310,7 +314,7 @@ class SnapshotFormatTest {
         SnapshotReader tooLong = new SnapshotReader(in(more.bytes()));
         assertThatThrownBy(() -> tooLong.load(new BlobMachine(new byte[0])))
                 .isInstanceOf(DamagedSnapshotException.class)
-                .hasMessageEndingWith("extra bytes follow the state");
+                .hasMessageEndingWith("unexpected bytes after the state");
         PeerSnapshot less = PeerSnapshot.of(
                 CLUSTER, PeerSnapshot.point(ENTRY), out -> out.write(new byte[] {0, 0, 1}));
         SnapshotReader tooShort = new SnapshotReader(in(less.bytes()));

@@ -72,17 +72,17 @@ class BootstrapCodecTest {
     void badIdsNamesAndBodiesAreRefused() {
         BootstrapHeader.Builder shortId = BootstrapHeader.newBuilder();
         shortId.getGreetingBuilder().setCluster(ByteString.copyFrom(new byte[15]));
-        assertBad(frame(shortId, Frame.EMPTY), "id of 15 bytes");
+        assertBad(frame(shortId, Frame.EMPTY), "invalid id: 15 bytes");
         BootstrapHeader.Builder badName = BootstrapHeader.newBuilder();
         badName.getGreetingBuilder()
                 .addHeard(Replica.newBuilder()
                         .setNode("no space")
                         .setDisk(ByteString.copyFrom(new byte[16])));
         assertBad(frame(badName, Frame.EMPTY), "no space");
-        assertBad(frame(BootstrapHeader.newBuilder(), Frame.EMPTY), "not known to this version");
+        assertBad(frame(BootstrapHeader.newBuilder(), Frame.EMPTY), "does not support this kind");
         BootstrapHeader.Builder bootstrapped = BootstrapHeader.newBuilder();
         bootstrapped.getBootstrappedBuilder().setCluster(Uuids.bytes(SampleMessages.CLUSTER));
-        assertBad(frame(bootstrapped, Frame.EMPTY), "cut off");
+        assertBad(frame(bootstrapped, Frame.EMPTY), "truncated");
         Entry genesis = SampleMessages.genesis();
         assertBad(
                 frame(bootstrapped, Arrays.copyOf(genesis.buffer(), genesis.length() + 1)),

@@ -48,7 +48,8 @@ public final class LinkEnds {
         try {
             called.local.checkTarget(hello);
             if (!hello.getCluster().isEmpty() && called.local.cluster() == null) {
-                throw HandshakeInfo.mismatch(hello.getTargetNode() + " belongs to no cluster yet");
+                throw HandshakeInfo.mismatch(
+                        hello.getTargetNode() + " does not belong to a cluster yet");
             }
             if (hello.getPurpose() != Hello.Purpose.CLIENT) {
                 accepted = called.accept(hello);

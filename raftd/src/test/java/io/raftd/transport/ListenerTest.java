@@ -133,7 +133,7 @@ class ListenerTest {
         assertRefused(ErrorCode.TOO_LARGE, "1 bytes > 0", dial().send(prefix(0, 1)));
         byte[] version = prefix(0, 0);
         version[2] = 9;
-        assertRefused(ErrorCode.MISMATCH, "frame of version 9", dial().send(version));
+        assertRefused(ErrorCode.MISMATCH, "unsupported frame version 9", dial().send(version));
         byte[] header = {(byte) 0xff, (byte) 0xff};
         ByteBuffer bad = ByteBuffer.allocate(22).put(prefix(2, 0)).put(header);
         assertRefused(ErrorCode.INVALID, "hello:", dial().send(bad.array()));
@@ -160,12 +160,13 @@ class ListenerTest {
 
     @Test
     void refusesIncompleteOrMalformedPeerHello() throws IOException {
-        assertRefused(ErrorCode.INVALID, "names no cluster", peer(Hello.Builder::clearCluster));
+        assertRefused(
+                ErrorCode.INVALID, "is missing the cluster id", peer(Hello.Builder::clearCluster));
         assertRefused(ErrorCode.INVALID, "target", peer(Hello.Builder::clearTargetDisk));
         assertRefused(ErrorCode.INVALID, "is not a valid node id", peer(h -> h.setNode("../etc")));
         assertRefused(
                 ErrorCode.INVALID,
-                "id of 3 bytes",
+                "invalid id: 3 bytes",
                 peer(h -> h.setDisk(ByteString.copyFrom(new byte[3]))));
         assertRefused(ErrorCode.INVALID, "has no port", peer(h -> h.setAddress("here")));
         assertRefused(

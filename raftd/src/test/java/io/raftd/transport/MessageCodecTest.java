@@ -147,9 +147,9 @@ class MessageCodecTest {
     @Test
     void rejectsEntriesWithWrongIndexTermOrChain() throws FrameException {
         List<Entry> three = SampleMessages.entries(13, 7, 3, 5);
-        assertMisplaced("entry 13 in the place of 12", append(7, 11, 6), three);
+        assertMisplaced("entry 13 instead of entry 12", append(7, 11, 6), three);
         assertMisplaced(
-                "entry 15 in the place of 14",
+                "entry 15 instead of entry 14",
                 append(7, 12, 6),
                 List.of(three.get(0), three.get(2)));
         assertMisplaced(
@@ -162,7 +162,9 @@ class MessageCodecTest {
                 three);
         Entry other = SampleMessages.entry(14, 7, 1234, new byte[3]);
         assertMisplaced(
-                "entry 14 chains to 000004d2", append(7, 12, 6), List.of(three.get(0), other));
+                "entry 14 expects the previous checksum 000004d2",
+                append(7, 12, 6),
+                List.of(three.get(0), other));
         Entry back = SampleMessages.entry(14, 6, three.get(0).crc(), new byte[3]);
         assertMisplaced(
                 "entry 14 has term 6, but the term must be between 7 and 7",
@@ -185,13 +187,13 @@ class MessageCodecTest {
     @Test
     void numbersBeyond63BitsAndUnknownKindsAreRefused() {
         assertBad(PeerMessage.newBuilder().setTerm(-1), "term 18446744073709551615 is too large");
-        assertBad(PeerMessage.newBuilder().setTerm(7), "not known to this version");
+        assertBad(PeerMessage.newBuilder().setTerm(7), "does not support this kind");
         PeerMessage.Builder append = PeerMessage.newBuilder();
         append.getAppendEntriesBuilder().setCommit(Long.MIN_VALUE);
         assertBad(append, "commit index 9223372036854775808 is too large");
         PeerMessage.Builder reply = PeerMessage.newBuilder();
         reply.getVoteReplyBuilder().setReason(99);
-        assertBad(reply, "vote reason 99 is not known");
+        assertBad(reply, "vote reason 99 is not supported");
     }
 
     @Test

@@ -165,8 +165,9 @@ class PeerLinksTest {
         n1.connect(n2.member());
         n2.connect(n1.member());
         String why =
-                "n2 runs raftd 1.4, and this release needs 2.0.0 or newer; next: upgrade all nodes"
-                        + " to 2.0.0 first, or stop them all and start this release on their data";
+                "n2 runs raftd 1.4, but this release requires 2.0.0 or newer; next: upgrade all"
+                        + " nodes to 2.0.0 first, or stop them all and start this release"
+                        + " on their data";
         await().atMost(SOON).untilAsserted(() -> assertThat(n1.problems()).containsExactly(why));
         await().atMost(SOON)
                 .untilAsserted(() ->
@@ -462,7 +463,7 @@ class PeerLinksTest {
     void aNodeWithoutAClusterIsRefusedUntilItHasOne() {
         TestNode n2 = node(SampleMessages.N2, null, 0);
         n1.connect(n2.member());
-        awaitProblem("refused, MISMATCH: n2 belongs to no cluster yet");
+        awaitProblem("refused, MISMATCH: n2 does not belong to a cluster yet");
         n2.join(SampleMessages.CLUSTER);
         n1.sendUntilReceived(HELLO, n2);
     }

@@ -165,7 +165,7 @@ class PeerTlsTest {
         NodeTls tls = ofNode("n1");
         TestNode n1 = start(SampleMessages.N1, tls);
         TestNode n4 = start(N4, external("new", "127.0.0.1"));
-        assertRefused(n4, n1, "claims to be n4, which n1 does not know");
+        assertRefused(n4, n1, "claims to be n4, a node that n1 does not know");
         tls.setPolicy(new AccessPolicy(
                 Map.of(new CertificateRule("CN=new"), AccessRole.ADMIN), List.of()));
         assertConnects(n4, n1);

@@ -21,7 +21,7 @@ public record LockOptions(Duration ttl, Duration interval, Bytes holder) {
                 || interval.isZero()
                 || interval.compareTo(ttl.dividedBy(2)) > 0) {
             throw new IllegalArgumentException("renewal interval " + interval
-                    + " must be above zero and at most half of the ttl " + ttl);
+                    + " must be greater than zero and at most half of the ttl " + ttl);
         }
     }
 

@@ -65,7 +65,7 @@ final class TxnReads {
         throw RaftdException.of(
                 ErrorCode.UNKNOWN_OUTCOME,
                 "the transaction took effect at revision " + result.getRevision()
-                        + ", but the rest of its large answer is lost: " + failure.getMessage());
+                        + ", but the rest of its large answer was lost: " + failure.getMessage());
     }
 
     private boolean changedKeys() {

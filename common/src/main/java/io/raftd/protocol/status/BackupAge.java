@@ -38,7 +38,7 @@ public final class BackupAge {
             return null;
         }
         String problem = none
-                ? "no backup was made in " + Phrases.duration(awaited)
+                ? "no backup has been made for " + Phrases.duration(awaited)
                 : "the last good backup is " + Phrases.duration(age) + " old";
         return problem + "; one is due every " + Phrases.duration(interval);
     }

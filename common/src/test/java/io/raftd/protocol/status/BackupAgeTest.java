@@ -36,7 +36,7 @@ class BackupAgeTest {
     void firstBackupGetsTheSameTime() {
         assertThat(problems(node(DAY, 0, NOW - DAY))).isEmpty();
         assertThat(problems(node(DAY, 0, NOW - 3 * DAY)))
-                .containsExactly("no backup was made in 3d; one is due every 24h");
+                .containsExactly("no backup has been made for 3d; one is due every 24h");
     }
 
     @Test

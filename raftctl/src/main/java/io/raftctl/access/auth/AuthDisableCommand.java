@@ -23,8 +23,8 @@ final class AuthDisableCommand extends ChangeVerb {
                                 "turn authentication off",
                                 "Authentication is off",
                                 change(Action.DISABLE))
-                        .losing("Clients without a certificate are then refused, but"
-                                + " can do everything on loopback or with --insecure.")
+                        .losing("Clients without a certificate are then refused, but have full"
+                                + " access on loopback or with --insecure.")
                 : Plan.NOTHING;
     }
 }

@@ -18,8 +18,8 @@ final class AuthEnableCommand extends ChangeVerb {
 
     AuthEnableCommand() {
         super(Effect.CHANGES_CLUSTER, """
-                Require a password or a certificate of every client
-                The user root must exist. It gets the role root if it lacks it.
+                Require a password or a certificate from every client
+                The user root must exist. It is granted the role root if necessary.
                 $ raftctl auth enable
                 $ raftctl auth enable --yes
                 """);
@@ -31,10 +31,10 @@ final class AuthEnableCommand extends ChangeVerb {
             return Plan.NOTHING;
         }
         AccountList.User root = now.findUser(ListedAccounts.ROOT)
-                .orElseThrow(
-                        () -> new Failure(ErrorCode.REFUSED, "authentication needs the user root")
-                                .unchanged()
-                                .withNext(Step.run("user", "add", ListedAccounts.ROOT)));
+                .orElseThrow(() -> new Failure(
+                                ErrorCode.REFUSED, "authentication requires the user root to exist")
+                        .unchanged()
+                        .withNext(Step.run("user", "add", ListedAccounts.ROOT)));
         if (!root.getHasPassword()) {
             checkCertificate(globals());
         }
@@ -49,7 +49,7 @@ final class AuthEnableCommand extends ChangeVerb {
         return new Plan(
                 "turn authentication on",
                 "Authentication is on",
-                "Clients without a password or a certificate lose their access at once.",
+                "Clients without a password or a certificate lose access immediately.",
                 changes);
     }
 

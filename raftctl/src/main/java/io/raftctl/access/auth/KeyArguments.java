@@ -24,7 +24,7 @@ final class KeyArguments {
     private final Flag force;
 
     KeyArguments(Syntax syntax) {
-        key = syntax.text("KEY", "the key, or the first of the keys").required();
+        key = syntax.text("KEY", "the key, or the first key of the range").required();
         end = syntax.text("END", "the first key after the range");
         prefix = syntax.flag("--prefix", "all keys that start with KEY");
         fromKey = syntax.flag("--from-key", "KEY and all keys after it");
@@ -45,7 +45,7 @@ final class KeyArguments {
     KeyRange range() {
         if (prefix.isSet() && fromKey.isSet()
                 || end.get() != null && (prefix.isSet() || fromKey.isSet())) {
-            throw Failure.usage("END, --prefix and --from-key exclude each other")
+            throw Failure.usage("END, --prefix and --from-key are mutually exclusive")
                     .withNext("use only one of them");
         }
         byte[] typed = key.get().getBytes(StandardCharsets.UTF_8);
@@ -83,10 +83,13 @@ final class KeyArguments {
             return "the key " + first;
         }
         if (Arrays.equals(range.end(), ZERO)) {
-            return Arrays.equals(range.key(), ZERO) ? "all keys" : "the keys from " + first + " on";
+            return Arrays.equals(range.key(), ZERO)
+                    ? "all keys"
+                    : "the keys from " + first + " onwards";
         }
         return Arrays.equals(range.end(), KeyRange.prefix(range.key()).end())
                 ? "the prefix " + first
-                : "the keys from " + first + " to before '" + Text.printable(range.end()) + "'";
+                : "the keys from " + first + " up to but excluding '" + Text.printable(range.end())
+                        + "'";
     }
 }

@@ -23,7 +23,9 @@ record ListedAccounts(AccountList list) {
         int bytes = typed.getBytes(StandardCharsets.UTF_8).length;
         if (bytes == 0 || bytes > MAX_NAME_BYTES) {
             throw Failure.usage(
-                            bytes == 0 ? "the name is empty" : "the name has " + bytes + " bytes")
+                            bytes == 0
+                                    ? "the name is empty"
+                                    : "the name is too long: " + bytes + " bytes")
                     .withNext("use a name of 1 to " + MAX_NAME_BYTES + " bytes");
         }
         return typed;

@@ -25,7 +25,7 @@ final class NewPassword {
                 the password to set, or - for stdin; the default is %s, or else a prompt
                 """.formatted(VARIABLE));
         none = syntax.flag("--no-password", """
-                the user logs in only with a certificate that has its name
+                the user logs in only with a certificate issued in that name
                 """);
     }
 
@@ -62,11 +62,11 @@ final class NewPassword {
     private static String askTwice(Console console, String user) {
         String typed = PasswordInput.ask(console, "New password of " + user + ": ");
         if (typed == null) {
-            throw Failure.usage("no terminal to ask for the new password")
+            throw Failure.usage("cannot prompt for the new password without a terminal")
                     .withNext("add --new-password-file FILE (- for stdin), or set " + VARIABLE);
         }
         if (!checked(typed).equals(PasswordInput.ask(console, "Type it again: "))) {
-            throw Failure.usage("the two passwords differ").unchanged().withNext("run again");
+            throw Failure.usage("the passwords do not match").unchanged().withNext("run again");
         }
         return typed;
     }
@@ -74,7 +74,7 @@ final class NewPassword {
     static String checked(String password) {
         int bytes = password.getBytes(StandardCharsets.UTF_8).length;
         if (bytes == 0 || bytes > MAX_BYTES) {
-            throw Failure.usage("the new password has " + bytes + " bytes")
+            throw Failure.usage("the new password has an invalid length: " + bytes + " bytes")
                     .unchanged()
                     .withNext("use 1 to " + MAX_BYTES + " bytes, or --no-password");
         }

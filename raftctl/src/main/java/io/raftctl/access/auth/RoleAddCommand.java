@@ -30,7 +30,8 @@ final class RoleAddCommand extends ChangeVerb {
         if (!now.holders(role.get()).isEmpty()) {
             throw new Failure(
                             ErrorCode.COMPARE_FAILED,
-                            "the built-in role '" + role.get() + "' is granted to "
+                            "the built-in role '" + role.get()
+                                    + "' cannot be replaced, because it is granted to "
                                     + Phrases.and(now.holders(role.get())))
                     .unchanged()
                     .withNext("choose another name");

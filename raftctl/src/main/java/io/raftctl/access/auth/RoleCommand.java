@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class RoleCommand extends VerbGroup {
     public RoleCommand() {
         super("""
-                Manage roles, which give rights to keys
+                Manage roles, which grant access to keys
                 The roles monitor, reader, writer, admin and root are built in.
                 $ raftctl role add app
                 $ raftctl role grant-permission app readwrite app/ --prefix

@@ -67,7 +67,7 @@ final class RoleGrantPermissionCommand extends ChangeVerb {
         String prefix = keys.intendedPrefix();
         if (prefix != null) {
             globals()
-                    .hint(Step.note("That covers only one key. To grant by prefix:")
+                    .hint(Step.note("This permission covers only one key. To grant by prefix:")
                             .command(
                                     "role",
                                     "grant-permission",
@@ -85,7 +85,7 @@ final class RoleGrantPermissionCommand extends ChangeVerb {
             case "readwrite", "read-write", "rw" -> KeyPermission.Type.READWRITE;
             default ->
                 throw new InvalidInputException(
-                        "'" + typed + "' is not a kind of access", "read, write or readwrite");
+                        "'" + typed + "' is not a valid access type", "read, write or readwrite");
         };
     }
 }

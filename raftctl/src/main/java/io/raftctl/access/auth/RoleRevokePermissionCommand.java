@@ -22,7 +22,7 @@ final class RoleRevokePermissionCommand extends ChangeVerb {
     RoleRevokePermissionCommand() {
         super(Effect.CHANGES_CLUSTER, """
                 Revoke a permission from a role
-                Name the keys just as they were granted.
+                Specify the keys exactly as they were granted.
                 $ raftctl role revoke-permission app app/ --prefix
                 """);
     }
@@ -41,7 +41,7 @@ final class RoleRevokePermissionCommand extends ChangeVerb {
                                 change(Action.REVOKE_PERMISSION)
                                         .setRole(role.get())
                                         .setPermission(each))
-                        .losing("Its users lose that right at once.");
+                        .losing("Its users lose that permission immediately.");
             }
         }
         // "unchanged" would claim that the role has no right to these keys.

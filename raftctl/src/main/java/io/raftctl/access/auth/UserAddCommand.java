@@ -18,7 +18,7 @@ final class UserAddCommand extends ChangeVerb {
     UserAddCommand() {
         super(Effect.ADJUSTS_CLUSTER, """
                 Add a user
-                It has no right to any key until you grant it a role. As in etcdctl, USER may be
+                The user cannot access any key until you grant it a role. As in etcdctl, USER may be
                 NAME:PASSWORD, which others can see in the list of processes.
                 Prints 'unchanged' if the user exists with this password.
                 $ raftctl user add app
@@ -31,7 +31,8 @@ final class UserAddCommand extends ChangeVerb {
     Plan plan(ListedAccounts now) {
         String user = ListedAccounts.name(TypedPasswords.name(word.get()));
         if (password.isChosen() && !user.equals(word.get())) {
-            throw Failure.usage("a password follows '" + user + ":', but an option sets it too")
+            throw Failure.usage("the password is specified twice: after '" + user
+                            + ":' and with an option")
                     .withNext("use only one of them");
         }
         AccountList.User existing = now.findUser(user).orElse(null);

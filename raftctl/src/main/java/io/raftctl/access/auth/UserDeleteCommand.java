@@ -13,7 +13,7 @@ final class UserDeleteCommand extends ChangeVerb {
     UserDeleteCommand() {
         super(Effect.CHANGES_CLUSTER, """
                 Delete a user
-                Its connections and watches end. Its keys stay.
+                The user's connections and watches are closed. Its keys are not deleted.
                 $ raftctl user delete app
                 """);
     }
@@ -27,6 +27,6 @@ final class UserDeleteCommand extends ChangeVerb {
                                 "delete the user " + user.get(),
                                 "Deleted the user " + user.get(),
                                 change(Action.DELETE_USER).setUser(user.get()))
-                        .losing("Its clients lose their access at once.");
+                        .losing("Its clients lose access immediately.");
     }
 }

@@ -16,8 +16,7 @@ final class UserPasswdCommand extends ChangeVerb {
     UserPasswdCommand() {
         super(Effect.CHANGES_CLUSTER, """
                 Change a user's password
-                Only an admin may. Clients that have logged in with the old password lose their
-                access.
+                Only an admin may do this. Clients that logged in with the old password lose access.
                 $ raftctl user passwd app
                 $ raftctl user passwd app --new-password-file app.txt
                 """);
@@ -26,7 +25,7 @@ final class UserPasswdCommand extends ChangeVerb {
     @Override
     Plan plan(ListedAccounts now) {
         if (user.get().contains(":") && now.findUser(user.get()).isEmpty()) {
-            throw Failure.usage("no user has that name, and USER takes no password")
+            throw Failure.usage("no such user; this command does not accept NAME:PASSWORD")
                     .withNext("pass only the name");
         }
         boolean has = now.user(user.get()).getHasPassword();
@@ -40,7 +39,7 @@ final class UserPasswdCommand extends ChangeVerb {
         }
         return has
                 ? Plan.of("remove " + what, "Removed " + what, change)
-                        .losing("It then needs a certificate to log in.")
+                        .losing("The user will need a certificate to log in.")
                 : Plan.NOTHING;
     }
 

@@ -31,7 +31,7 @@ final class UserRevokeRoleCommand extends ChangeVerb {
                                 "revoke " + what,
                                 "Revoked " + what,
                                 change(Action.REVOKE_ROLE).setUser(user.get()).setRole(role.get()))
-                        .losing("Its clients lose those rights at once.")
+                        .losing("Its clients lose the role's permissions immediately.")
                 : Plan.NOTHING;
     }
 }

@@ -22,7 +22,7 @@ final class ContextAddCommand extends Verb {
     private final Flag production =
             syntax.flag("--production", "ask for the context's name before a dangerous command");
     private final Flag force = syntax.flag("--force", """
-            replace a context of that name; asks if it is marked as production
+            replace an existing context; asks first if it is a production context
             """);
 
     ContextAddCommand() {
@@ -74,7 +74,7 @@ final class ContextAddCommand extends Verb {
         if (file.names().contains(name.get()) && !force.isSet()) {
             throw new Failure(
                             ErrorCode.REFUSED,
-                            "the context " + name.get() + " exists, with other settings")
+                            "the context " + name.get() + " already exists with different settings")
                     .withNext("add --force to replace it, or choose another name");
         }
         return file.withContext(name.get(), settings);

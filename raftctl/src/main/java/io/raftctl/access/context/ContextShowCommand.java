@@ -24,7 +24,7 @@ final class ContextShowCommand extends Verb {
 
     ContextShowCommand() {
         super(Effect.READS_LOCAL, """
-                Show which cluster your commands reach
+                Show which cluster your commands will use
                 Combines your options, environment and files. Contacts no node.
                 $ raftctl context show
                 $ raftctl context show prod -o json

@@ -94,7 +94,7 @@ public record CaDirectory(Path path, int days) {
             throws IOException {
         nodes.keySet().forEach(this::holder);
         if (nodes.containsKey(ADMIN)) {
-            throw Failure.usage("'admin' is the name of the first client")
+            throw Failure.usage("'admin' is reserved for the first client certificate")
                     .withNext("give the node another id");
         }
         if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
@@ -185,9 +185,9 @@ public record CaDirectory(Path path, int days) {
         if (!isOurs && !isEmpty()) {
             throw new Failure(
                             ErrorCode.REFUSED,
-                            path + " exists, but does not hold a CA that raftctl has set up")
+                            path + " exists, but does not contain a CA created by raftctl")
                     .unchanged()
-                    .withNext("name a new or empty directory");
+                    .withNext("specify a new or empty directory");
         }
     }
 
@@ -231,7 +231,7 @@ public record CaDirectory(Path path, int days) {
                         .verify(chain, Side.CLIENT, Instant.now());
             }
             if (!new CertifiedKey(Pem.read(key).key(chain.getFirst()), chain).isPair()) {
-                throw unusable(name, key + " is the key of another certificate");
+                throw unusable(name, key + " belongs to a different certificate");
             }
             return true;
         } catch (TlsException e) {
@@ -290,7 +290,7 @@ public record CaDirectory(Path path, int days) {
     /** Returns a holder's directory. Rejects a name that is not safe as a directory name. */
     public Path holder(String name) {
         if (!NodeId.isValid(name) || List.of(TlsFiles.CA, KEY, NEXT_KEY, NODES).contains(name)) {
-            throw Failure.usage("'" + name + "' cannot be the name of a certificate")
+            throw Failure.usage("'" + name + "' is not a valid certificate name")
                     .withNext("use letters, digits and dashes, such as web-1");
         }
         return path.resolve(name);
@@ -344,8 +344,8 @@ public record CaDirectory(Path path, int days) {
                             path + " is not the directory of a CA: it has no " + file)
                     .withNext(
                             file.equals(KEY) && Files.exists(path.resolve(NODES))
-                                    ? "put ca.key back, because only it can issue certificates"
-                                    : "name the directory that raftctl tls init created");
+                                    ? "restore ca.key, which is required to issue certificates"
+                                    : "specify the directory that raftctl tls init created");
         }
         return path.resolve(file);
     }
@@ -358,7 +358,8 @@ public record CaDirectory(Path path, int days) {
         checkOurs(List.of(name));
         if (has(name) && !overwrite) {
             throw different(name)
-                    .withNext("choose another name, or add --overwrite (the old one stays valid)");
+                    .withNext("choose another name, or add --overwrite (the old"
+                            + " certificate stays valid)");
         }
         issue(authority(KEY), name, claims);
     }
@@ -453,7 +454,7 @@ public record CaDirectory(Path path, int days) {
         }
         throw new Failure(
                         ErrorCode.CORRUPT,
-                        path.resolve(keyFile) + " is not the key of a CA in ca.crt")
+                        path.resolve(keyFile) + " does not match any CA in ca.crt")
                 .withNext("restore both files from your backup");
     }
 

@@ -17,7 +17,7 @@ final class TlsInitCommand extends IssuingVerb {
                     "ID=HOST:PORT,...", "the nodes, as in raftd --bootstrap")
             .oneOrMore();
     private final Value<List<String>> sans = ExtraHosts.declare(syntax, """
-            further names or IP addresses at which clients reach the nodes, such as that of a load
+            other names or IP addresses at which clients reach the nodes, such as that of a load
             balancer
             """);
 

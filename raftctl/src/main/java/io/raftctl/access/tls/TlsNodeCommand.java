@@ -17,8 +17,8 @@ final class TlsNodeCommand extends IssuingVerb {
     private final Value<String> listed =
             syntax.text("ID=HOST:PORT", "the node's id and address").required();
     private final Value<List<String>> sans = ExtraHosts.declare(syntax, """
-            further names or IP addresses at which clients reach the node, or '' for none (default:
-            those that it has, or that all other nodes share)
+            other names or IP addresses at which clients reach the node, or '' for none (default:
+            its current ones, or those that all other nodes share)
             """);
     private final Flag overwrite = syntax.flag("--overwrite", """
             replace DIR/ID. Use this option when a node's address or names change
@@ -26,7 +26,7 @@ final class TlsNodeCommand extends IssuingVerb {
 
     TlsNodeCommand() {
         super(Effect.ADJUSTS_LOCAL, "the directory of the CA", """
-                Create the certificate of one more node
+                Create the certificate of an additional node
                 Writes DIR/ID. The other nodes accept the certificate only for this id.
                 $ raftctl tls node pki n4=10.0.0.4:7001
                 $ raftctl tls node pki n1=10.0.0.1:7001 --san db.example.com --overwrite
@@ -37,7 +37,7 @@ final class TlsNodeCommand extends IssuingVerb {
     IssueReport run(CaDirectory ca) throws IOException {
         Map<String, Endpoint> added = NodeAddresses.parse(listed.get());
         if (added.size() > 1) {
-            throw Failure.usage("'" + listed.get() + "' names several nodes")
+            throw Failure.usage("'" + listed.get() + "' lists more than one node")
                     .withNext("run this command once for each node");
         }
         String id = added.keySet().iterator().next();

@@ -51,7 +51,7 @@ final class TlsRenewCommand extends IssuingVerb {
         if (renewed.isEmpty()) {
             throw new Failure(
                             ErrorCode.NOT_FOUND,
-                            ca.path() + " has no directory of a node or client")
+                            ca.path() + " contains no node or client directories")
                     .withNext(Step.run("tls", "node", ca.path(), "ID=HOST:PORT"));
         }
         if (dryRun.isSet()) {

@@ -56,7 +56,7 @@ final class TlsRotateCaCommand extends IssuingVerb {
                     .unchanged()
                     .withDetails(lagging)
                     .withNext(
-                            "copy their files from " + ca
+                            "copy the nodes' files from " + ca
                                     + ", wait 10 s, and run this command again",
                             "if the nodes are stopped and have the files, add --force");
         }
@@ -66,7 +66,7 @@ final class TlsRotateCaCommand extends IssuingVerb {
             default -> "the files trust only the new CA";
         };
         if (dryRun.isSet()) {
-            return IssueReport.ofPlan("Would take step " + step + " of 3, after which " + state);
+            return IssueReport.ofPlan("Would perform step " + step + " of 3, after which " + state);
         }
         switch (step) {
             case 1 -> ca.addNewCa();
@@ -96,7 +96,7 @@ final class TlsRotateCaCommand extends IssuingVerb {
             } else if (!status.getTls().getTrustedKeysList().contains(newCa)) {
                 lagging.add(node.name() + " does not trust the new CA yet");
             } else if (step == 3 && !status.getTls().getSignerKey().equals(newCa)) {
-                lagging.add(node.name() + " still uses a certificate of the old CA");
+                lagging.add(node.name() + " still uses a certificate from the old CA");
             }
         }
         return lagging;

@@ -77,7 +77,7 @@ final class TlsShowCommand extends Verb {
             return ofNode(Endpoint.parse(source.get()));
         }
         throw new Failure(ErrorCode.NOT_FOUND, source.get() + " does not exist")
-                .withNext("name a directory, a PEM file or HOST:PORT");
+                .withNext("specify a directory, a PEM file or HOST:PORT");
     }
 
     private static List<X509Certificate> inDirectory(Path path) throws IOException {
@@ -101,12 +101,12 @@ final class TlsShowCommand extends Verb {
                     new InetSocketAddress(node.host(), node.port()), timeoutMs);
         } catch (SSLException e) {
             throw new TlsException(
-                    node + " does not answer with TLS: " + e.getMessage(),
+                    node + " did not complete a TLS handshake: " + e.getMessage(),
                     "start raftd with --tls DIR");
         } catch (IOException e) {
             String cause = e instanceof UnknownHostException ? "unknown host" : e.getMessage();
             throw new Failure(ErrorCode.UNREACHABLE, node + " does not answer: " + cause)
-                    .withNext("check the address, and that raftd runs there");
+                    .withNext("check the address, and that raftd is running there");
         }
     }
 }

@@ -61,7 +61,7 @@ final class EntryStamps {
             List<String> nodes =
                     ClusterLog.nodes(probe.view(Inquiry.STATUS.quick().within(STATUS_TIMEOUT)));
             if (nodes.isEmpty()) {
-                throw new Failure(ErrorCode.UNREACHABLE, "no node has answered in time");
+                throw new Failure(ErrorCode.UNREACHABLE, "no node answered in time");
             }
             log = new ClusterLog(globals, probe, nodes);
         }

@@ -110,7 +110,7 @@ final class ImportFile implements Closeable {
                 TextFile text = new TextFile(in, input.name())) {
             if (SnapshotFile.isSnapshot(in)) {
                 throw Failure.usage(input.name() + " is a snapshot, not a file of JSON lines")
-                        .withNext(Step.note("to replace all keys with its keys, use")
+                        .withNext(Step.note("to replace all keys with the snapshot's keys, use")
                                 .command("snapshot", "restore", "FILE"));
             }
             for (String line = text.readLine(); line != null; line = text.readLine()) {
@@ -202,7 +202,8 @@ final class ImportFile implements Closeable {
         if (largestBytes > maxBytes) {
             throw new Failure(
                             ErrorCode.TOO_LARGE,
-                            largest + ": key and value are larger than " + Phrases.size(maxBytes))
+                            largest + ": the key and value exceed the limit of "
+                                    + Phrases.size(maxBytes))
                     .withNext("remove that key from the file, or raise --max-request of raftd");
         }
     }
@@ -213,12 +214,13 @@ final class ImportFile implements Closeable {
             checkFields(fields, place);
             ByteString key = bytes(fields, "key", place);
             if (key.isEmpty() || key.size() > KvCommand.MAX_KEY) {
-                throw Failure.usage(place + "the key has " + key.size() + " bytes")
+                throw Failure.usage(
+                                place + "the key has an invalid length: " + key.size() + " bytes")
                         .withNext("use a key of 1 to " + KvCommand.MAX_KEY + " bytes");
             }
             if (LockKeys.name(key.toStringUtf8()) != null) {
-                throw Failure.usage(
-                                place + "'" + key.toStringUtf8() + "' would hold a lock forever")
+                throw Failure.usage(place + "'" + key.toStringUtf8()
+                                + "' is a lock key, and importing it would hold the lock forever")
                         .withNext("remove the line");
             }
             return expiry(OldKey.permanent(key, bytes(fields, "value", place)), fields, place);
@@ -256,7 +258,7 @@ final class ImportFile implements Closeable {
         try {
             return Long.parseUnsignedLong(text, 16);
         } catch (NumberFormatException e) {
-            throw Failure.usage(place + "'" + text + "' in " + LEASE + " is not the id of a lease")
+            throw Failure.usage(place + "'" + text + "' in " + LEASE + " is not a valid lease id")
                     .withNext("remove the field, or write a hexadecimal number");
         }
     }
@@ -266,7 +268,7 @@ final class ImportFile implements Closeable {
         if (fields.has(FAILED)) {
             throw new Failure(
                             ErrorCode.FAILED,
-                            place + "the export has failed, so nothing is imported")
+                            place + "this file comes from a failed export, so nothing was imported")
                     .withDetails(List.of(fields.string(FAILED)))
                     .withNext("fix the cause, and export again");
         }
@@ -284,7 +286,7 @@ final class ImportFile implements Closeable {
         try {
             return Math.clamp(Instant.parse(text).toEpochMilli(), 0, OldKey.NEVER - 1);
         } catch (DateTimeException | ArithmeticException e) {
-            throw Failure.usage(place + "'" + text + "' in " + EXPIRES_AT + " is not a time")
+            throw Failure.usage(place + "'" + text + "' in " + EXPIRES_AT + " is not a valid time")
                     .withNext("write a time such as 2030-01-31T12:00:00Z");
         }
     }
@@ -296,7 +298,8 @@ final class ImportFile implements Closeable {
     /** Names the usual ways in which a file of JSON differs from a file of JSON lines. */
     private static Failure malformed(String line, String problem, String place) {
         if (line.startsWith("[")) {
-            return Failure.usage(place + "the file holds a JSON array, not one object on each line")
+            return Failure.usage(
+                            place + "the file contains a JSON array, not one object on each line")
                     .withNext(FORMAT, BASE64);
         }
         if (line.equals("{")) {
@@ -327,7 +330,7 @@ final class ImportFile implements Closeable {
         try {
             decoded = ByteString.copyFrom(Base64.getDecoder().decode(fields.string(twin)));
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("field '" + twin + "' is not Base64", e);
+            throw new IllegalArgumentException("field '" + twin + "' is not valid Base64", e);
         }
         String text = fields.has(name) ? fields.stringOrNull(name) : null;
         if (text != null && !decoded.equals(ByteString.copyFromUtf8(text))) {

@@ -65,7 +65,7 @@ public final class KvCommand extends VerbGroup {
     static long revision(String name, long revision) {
         if (revision < 1) {
             throw Failure.usage(name + " " + revision + " is less than 1")
-                    .withNext("for the retained revisions: raftctl status");
+                    .withNext("to see the retained revisions: raftctl status");
         }
         return revision;
     }

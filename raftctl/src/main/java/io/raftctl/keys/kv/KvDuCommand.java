@@ -17,15 +17,15 @@ import java.util.List;
 /** Implements {@code raftctl kv du}, which shows what fills the store. */
 final class KvDuCommand extends Verb {
     private final Value<String> prefix = syntax.text("PREFIX", """
-            add up only keys that start with this text (default: all keys)
+            count only keys that start with this text (default: all keys)
             """).orElse("");
     private final Flag stale =
             syntax.flag("--stale", "read from any node; the result may be stale");
 
     KvDuCommand() {
         super(Effect.READS_CLUSTER, """
-                Show which prefixes fill the store
-                Adds up the keys below PREFIX as far as their next '/', and lists the largest branch
+                Show which prefixes use the most space
+                Adds up the keys below PREFIX up to their next '/', and lists the largest branch
                 first. A size counts the bytes of keys and values. The state in 'raftctl status' is
                 larger. It is the memory that a node needs for them, and for leases and clients'
                 sessions.

@@ -123,7 +123,7 @@ final class KvFailures {
             return "ends with a newline; echo adds one, printf does not";
         }
         if (!text.equals(text.strip())) {
-            return "has a blank before or after the number";
+            return "has whitespace before or after the number";
         }
         if (text.startsWith("+")) {
             return "starts with a plus sign";

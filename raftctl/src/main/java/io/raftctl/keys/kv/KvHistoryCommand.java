@@ -82,8 +82,8 @@ final class KvHistoryCommand extends Verb {
         if (!any) {
             throw new Failure(
                             ErrorCode.NOT_FOUND,
-                            "no change of '" + name
-                                    + "' is retained; the history begins at revision "
+                            "no changes to '" + name
+                                    + "' are retained; the history begins at revision "
                                     + Math.max(1, first.getOldest()))
                     .withNext(Step.run("kv", "get", TypedKey.argument(name)));
         }

@@ -270,7 +270,7 @@ final class KvImportCommand extends Verb {
 
         String summary() {
             return created + " created, " + replaced + " replaced, " + (keys - created - replaced)
-                    + " already equal";
+                    + " unchanged";
         }
 
         void json(Json json) {

@@ -48,7 +48,7 @@ final class KvIncrCommand extends Verb {
 
     private long amount() {
         if (amount.get() != null && byOption.get() != null) {
-            throw Failure.usage("the amount is given twice: " + amount.get() + " and --by "
+            throw Failure.usage("the amount is specified twice: " + amount.get() + " and --by "
                             + byOption.get())
                     .withNext("omit one of them");
         }

@@ -21,7 +21,7 @@ import java.util.Set;
 /** Implements {@code raftctl kv txn}, which checks and writes several keys in one atomic step. */
 final class KvTxnCommand extends Verb {
     private static final String ONLY_CONDITIONS =
-            "The conditions hold. To write, add --put or --del; standard input is not read.";
+            "All conditions are true. To write, add --put or --del; standard input is not read.";
 
     /** Keys and their values, alternating. */
     private final Value<List<String>> expected = syntax.text(

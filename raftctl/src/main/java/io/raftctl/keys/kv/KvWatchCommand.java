@@ -30,7 +30,7 @@ final class KvWatchCommand extends Verb {
     private final Value<List<String>> otherWords =
             syntax.text("CMD", "the program and its arguments").repeatable();
     private final Option<Long> from =
-            syntax.number("--from REVISION", "begin with the changes of this revision");
+            syntax.number("--from REVISION", "start watching at this revision");
     private final Flag initial = syntax.flag("--initial", """
             first print the current keys, and then the line 'synced'
             """);
@@ -130,7 +130,8 @@ final class KvWatchCommand extends Verb {
         List<String> words = globals().invocation().arguments();
         int start = words.indexOf("--") + 1;
         if (start == words.size()) {
-            throw Failure.usage("CMD is missing after --").withNext("name a command, or omit --");
+            throw Failure.usage("CMD is missing after --")
+                    .withNext("specify a command, or omit --");
         }
         return start == 0 ? List.of() : words.subList(start, words.size());
     }

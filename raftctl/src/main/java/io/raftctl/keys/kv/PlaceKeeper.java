@@ -72,7 +72,7 @@ record PlaceKeeper(Globals globals, ResumeFile file) {
      */
     void awaitFormer() {
         if (Files.exists(file.next()) && isRunning()) {
-            globals.say("Waiting for the command of the previous watch to end");
+            globals.say("Waiting for the previous watch's command to exit");
             while (isRunning()) {
                 globals.pause(POLL_INTERVAL);
             }

@@ -139,7 +139,7 @@ record PrefixDeletion(
                     .unchanged()
                     .withNext(
                             Step.run("locks"),
-                            Step.note("or add --force; a job could then run twice at once"));
+                            Step.note("or add --force; a job could then run twice concurrently"));
         }
     }
 

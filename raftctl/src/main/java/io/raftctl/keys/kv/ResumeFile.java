@@ -58,7 +58,9 @@ final class ResumeFile implements Closeable {
     /** Refuses a file that exists before the first watch, which would replace it. */
     private void checkUnused(Path file) {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-            throw new Failure(ErrorCode.REFUSED, file + " exists, and the watch would replace it")
+            throw new Failure(
+                            ErrorCode.REFUSED,
+                            file + " already exists, and the watch would overwrite it")
                     .withNext("pass another name to --resume, or move that file");
         }
     }

@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The option {@code --snapshot}, with which a verb reads a backup in place of the cluster. */
 final class SnapshotOption {
-    static final String HELP = "With --snapshot, the command reads a backup and contacts no node."
-            + " It verifies the whole file, and exits with code 9 if that is damaged.";
+    static final String HELP =
+            "With --snapshot, the command reads a backup and contacts no node. It verifies the"
+                    + " whole file, and exits with code 9 if the file is damaged.";
 
     private final Option<Path> path;
 
@@ -31,13 +32,13 @@ final class SnapshotOption {
     void checkAbsent(boolean stale, @Nullable Long at) {
         if (path.get() != null && stale) {
             throw Failure.usage("--stale cannot be used with --snapshot")
-                    .withNext("omit --stale; a backup is read without any node");
+                    .withNext("omit --stale; a backup is read without contacting a node");
         }
         if (path.get() != null && at != null) {
             throw Failure.usage("--at " + at + " cannot be used with --snapshot")
                     .withNext(
                             Step.of("omit --at; a backup is read at its own revision"),
-                            Step.note("to save an earlier moment:")
+                            Step.note("to save a backup of an earlier point in time:")
                                     .command("snapshot", "save", "FILE", "--before", "INDEX"));
         }
     }

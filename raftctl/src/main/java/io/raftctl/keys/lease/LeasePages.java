@@ -22,7 +22,7 @@ record LeasePages(ClusterClient client) {
         String digits = text.strip();
         if (!digits.matches("[0-9a-fA-F]{1,16}") || digits.matches("0+")) {
             throw new InvalidInputException(
-                    "'" + text + "' is not the id of a lease", "an id from 'raftctl leases'");
+                    "'" + text + "' is not a valid lease id", "an id from 'raftctl leases'");
         }
         return Long.parseUnsignedLong(digits, 16);
     }

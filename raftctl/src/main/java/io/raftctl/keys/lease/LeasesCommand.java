@@ -34,8 +34,8 @@ public final class LeasesCommand extends VerbGroup {
         super(Effect.READS_CLUSTER, """
                 List and revoke the timers that delete keys
                 Locks, keys with a --ttl and etcd's clients use leases. The owner is the key prefix
-                of the certificate that asked for the lease. If you name a lease, the command lists
-                its keys, or exits with code 7 if it has ended.
+                of the certificate that requested the lease. If you name a lease, the command lists
+                its keys, or exits with code 7 if it no longer exists.
                 $ raftctl leases
                 $ raftctl leases 694d7b2c1e0f3a05
                 $ raftctl leases revoke --empty

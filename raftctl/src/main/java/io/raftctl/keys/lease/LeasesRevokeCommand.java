@@ -40,7 +40,7 @@ final class LeasesRevokeCommand extends Verb {
 
     LeasesRevokeCommand() {
         super(Effect.CHANGES_KEYS, """
-                End leases and delete their keys
+                Revoke leases and delete their keys
                 Name the leases, or choose them with --empty and --owner. A program whose lease is
                 revoked loses its locks, and notices that only at its next renewal.
                 $ raftctl leases revoke 694d7b2c1e0f3a05
@@ -52,7 +52,7 @@ final class LeasesRevokeCommand extends Verb {
     protected void run() {
         if (ids.get().isEmpty() && !empty.isSet() && owner.get() == null) {
             throw Failure.usage("LEASE is missing")
-                    .withNext("name a lease from 'raftctl leases', or use --empty or --owner");
+                    .withNext("specify a lease from 'raftctl leases', or use --empty or --owner");
         }
         List<Long> named =
                 ids.get().stream().map(LeasePages::parseId).distinct().toList();

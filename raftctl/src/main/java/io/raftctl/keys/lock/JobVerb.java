@@ -102,7 +102,7 @@ abstract class JobVerb extends Verb {
         if (separator < 0
                 ? !words.subList(start, words.size()).equals(command.get())
                 : separator != start - 1) {
-            throw Failure.usage("cannot tell where the command begins")
+            throw Failure.usage("cannot determine where the command begins")
                     .withNext("write the lock's name and all options, then --, then the command");
         }
     }

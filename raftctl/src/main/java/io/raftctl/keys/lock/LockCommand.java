@@ -60,7 +60,7 @@ public final class LockCommand extends JobVerb {
                                         : "was not free within "
                                                 + Phrases.duration(wait.get().toMillis())))
                 .withDetails(List.of(detail))
-                .withNext(Step.of("use a longer --wait, or see the queue:")
+                .withNext(Step.of("use a longer --wait, or view the queue:")
                         .command("locks", job.name()))
                 .withExit(CommandExit.LOCK_HELD);
     }

@@ -15,7 +15,7 @@ final class LockNames {
         int bytes = name.getBytes(UTF_8).length;
         if (bytes == 0 || bytes > MAX_BYTES) {
             throw new InvalidInputException(
-                    bytes == 0 ? "the name is empty" : "the name has " + bytes + " bytes",
+                    bytes == 0 ? "the name is empty" : "the name is too long: " + bytes + " bytes",
                     "use a name of 1 to " + MAX_BYTES + " bytes, such as backup");
         }
         return name;

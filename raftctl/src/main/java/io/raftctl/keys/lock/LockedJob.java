@@ -136,7 +136,7 @@ final class LockedJob implements AutoCloseable {
                 && Long.toString(holder.token()).equals(outer.get("RAFTCTL_LOCK_TOKEN"))) {
             throw new Failure(
                             ErrorCode.REFUSED,
-                            "this command already runs under lock '" + name
+                            "this command is already running under lock '" + name
                                     + "', and would wait for itself")
                     .withNext("run it directly, or use another name");
         }

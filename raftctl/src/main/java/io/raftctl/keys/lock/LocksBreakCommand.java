@@ -42,7 +42,7 @@ final class LocksBreakCommand extends Verb {
                     "LOCK", String.class, LockNames::parse, "the name of the lock")
             .required();
     private final Flag force = syntax.flag("--force", """
-            give the lock to the next waiter at once; use this option if the holder is dead
+            give the lock to the next waiter immediately; use this option if the holder is dead
             """);
     private final Flag dryRun =
             SharedOptions.dryRun(syntax, "show what would happen, and change nothing");
@@ -137,10 +137,10 @@ final class LocksBreakCommand extends Verb {
                 () -> client.get(LockNames.stoppingKey(name.get())).isEmpty())) {
             throw new Failure(
                             ErrorCode.PARTLY_DONE,
-                            "lock '" + name.get() + "' is broken, but " + holder.name()
-                                    + " may still run")
-                    .withDetails(
-                            List.of("the next command starts when that holder's ttl has expired"))
+                            "lock '" + name.get() + "' was broken, but " + holder.name()
+                                    + " may still be running")
+                    .withDetails(List.of(
+                            "the next waiter gets the lock when that holder's ttl has expired"))
                     .withNext(Step.note("if that process is dead:")
                             .command("locks", "break", "--force", name.get()));
         }

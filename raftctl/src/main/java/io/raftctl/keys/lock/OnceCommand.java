@@ -94,10 +94,11 @@ public final class OnceCommand extends JobVerb {
                                     + last.time())
                     .withNext(
                             Step.of("check the clocks of this machine and " + last.host()),
-                            Step.note("to forget that run:").command("kv", "del", key));
+                            Step.note("to clear the record of that run:")
+                                    .command("kv", "del", key));
         }
         globals()
-                .say("Skipped '" + job.name() + "': it was done by " + last.name() + " at "
+                .say("Skipped '" + job.name() + "': it was already run by " + last.name() + " at "
                         + last.time());
         return true;
     }
@@ -116,7 +117,8 @@ public final class OnceCommand extends JobVerb {
         } catch (RaftdException e) {
             Failure cause = Failure.of(e);
             throw cause.withMessage(
-                            "the command succeeded, but recording that failed; it may run again")
+                            "the command succeeded, but its success could not be recorded, so it"
+                                    + " may run again")
                     .withDetails(List.of(String.valueOf(cause.getMessage())))
                     .withExit(CommandExit.LOCK_LOST);
         }

@@ -51,7 +51,7 @@ final class TraceChart {
         }
         for (Step step : trace.getStepsList()) {
             if (step.getName().equals("round_trip")) {
-                page.heading("The steps of " + step.getNode() + " are unknown");
+                page.heading("The step timings of " + step.getNode() + " are unknown");
             }
         }
         for (String node : trace.getPendingList()) {

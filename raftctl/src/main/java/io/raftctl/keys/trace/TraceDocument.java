@@ -21,7 +21,7 @@ record TraceDocument(@Nullable Long revision, @Nullable WriteTrace trace) implem
     @Override
     public void text(TextPage page) {
         if (trace == null) {
-            page.line("Wrote revision " + revision + "; its step times are unknown");
+            page.line("Wrote revision " + revision + "; its step timings are unknown");
             return;
         }
         Step slowest = trace.getSlowest();

@@ -61,7 +61,7 @@ final class TracePutCommand extends Verb {
             Outcome outcome =
                     client.ask(position.getLeader(), TraceCommand.query(position.getIndex()));
             if (!outcome.ok()) {
-                globals().say("Some step times are missing: " + outcome.message());
+                globals().say("Some step timings are missing: " + outcome.message());
                 return trace;
             }
             trace = outcome.response().getTrace();

@@ -34,7 +34,7 @@ final class TraceShowCommand extends Verb {
     @Override
     protected void run() {
         if (index.get() != null && index.get() < 1) {
-            throw Failure.usage("there is no index " + index.get())
+            throw Failure.usage("invalid index " + index.get())
                     .withNext("use 1 or more, or omit INDEX for the latest write");
         }
         try (ClusterProbe probe = new ClusterProbe(globals())) {
@@ -46,8 +46,8 @@ final class TraceShowCommand extends Verb {
                     .ask(leader, TraceCommand.query(index.get() == null ? 0 : index.get()));
             if (outcome.code() == ErrorCode.NOT_FOUND) {
                 throw Failure.of(outcome)
-                        .withDetails(List.of(
-                                "a leader keeps step times only for the latest writes of its term"))
+                        .withDetails(List.of("a leader keeps step timings only for the latest"
+                                + " writes of its term"))
                         .withNext(Step.run("trace", "put", "KEY", "VALUE"));
             }
             print(new TraceDocument(null, Failure.check(outcome).response().getTrace()));

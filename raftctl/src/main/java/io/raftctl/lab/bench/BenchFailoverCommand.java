@@ -49,7 +49,7 @@ final class BenchFailoverCommand extends Verb {
     private final Flag stop =
             syntax.flag("--stop", "freeze the leader (SIGSTOP) instead of killing it");
     private final Option<Path> dir = syntax.path("--dir DIR", """
-            put the cluster below DIR (default: the temporary directory)
+            put the cluster under DIR (default: the temporary directory)
             """);
 
     BenchFailoverCommand() {

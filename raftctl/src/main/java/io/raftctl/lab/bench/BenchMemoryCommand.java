@@ -28,7 +28,7 @@ final class BenchMemoryCommand extends Verb {
                     "--duration DURATION", "how long W3 runs (default 6s)")
             .orElse(Duration.ofSeconds(6));
     private final Option<Path> dir = syntax.path("--dir DIR", """
-            put the cluster below DIR (default: the temporary directory)
+            put the cluster under DIR (default: the temporary directory)
             """);
 
     BenchMemoryCommand() {

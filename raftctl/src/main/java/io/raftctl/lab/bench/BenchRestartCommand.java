@@ -47,7 +47,7 @@ final class BenchRestartCommand extends Verb {
     private final Value<Integer> trials =
             syntax.integer("--trials N", "number of measurements (default 3)").orElse(3);
     private final Option<Path> dir = syntax.path("--dir DIR", """
-            put the cluster below DIR (default: the temporary directory)
+            put the cluster under DIR (default: the temporary directory)
             """);
 
     BenchRestartCommand() {
@@ -145,7 +145,7 @@ final class BenchRestartCommand extends Verb {
     private static void awaitMark(LocalNode node, ByteString mark) {
         List<Endpoint> alone = List.of(Endpoint.parse(node.address()));
         try (ClusterClient client = new ClusterClient(new ClientOptions(alone, ATTEMPT, ATTEMPT))) {
-            BenchCluster.await(BOUND, node.id() + " has not returned the latest write", () -> {
+            BenchCluster.await(BOUND, node.id() + " did not return the latest write", () -> {
                 Outcome outcome = client.ask(node.address(), READ, ATTEMPT);
                 return outcome.ok() && outcome.body().equals(mark);
             });

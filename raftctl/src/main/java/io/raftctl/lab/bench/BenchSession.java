@@ -127,7 +127,9 @@ final class BenchSession {
         if (runs.stream().anyMatch(LoadRun::sawAnotherRun)) {
             // Another benchmark is using the same keys. Keep the keys, because that benchmark would
             // report each deleted key as a lost write.
-            globals.get().say("The keys stay below bench/, because another bench is using them");
+            globals.get()
+                    .say("The keys under bench/ were not deleted, because another"
+                            + " benchmark is using them");
             globals.get()
                     .say("  next: " + SuggestedCommands.of(globals.get()).address(deleteAdvice()));
             return;
@@ -153,8 +155,8 @@ final class BenchSession {
             String cause = Thread.interrupted() ? "interrupted" : e.getMessage();
             throw new Failure(
                             ErrorCode.PARTLY_DONE,
-                            "bench leaves up to " + Phrases.count(keys, "key")
-                                    + " in the cluster, below bench/")
+                            "bench left up to " + Phrases.count(keys, "key")
+                                    + " in the cluster, under bench/")
                     .withDetails(List.of("a cleanup request failed: " + cause))
                     .withNext(deleteAdvice());
         }

@@ -131,7 +131,7 @@ final class BenchStartupCommand extends Verb {
                 process.destroyForcibly();
                 throw new Failure(
                                 ErrorCode.WAIT_TIMED_OUT,
-                                command.getFirst() + " has not exited after " + TIMEOUT_SECONDS
+                                command.getFirst() + " did not exit within " + TIMEOUT_SECONDS
                                         + " s")
                         .withNext(Step.run("doctor"));
             }

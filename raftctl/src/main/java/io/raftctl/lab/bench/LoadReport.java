@@ -67,7 +67,7 @@ record LoadReport(
         lines.add("Verified " + (result.sample() ? "a sample of " : "")
                 + Phrases.count(result.keys(), "key") + ": "
                 + (result.wrong() == 0 ? "no errors" : Phrases.count(result.wrong(), "error"))
-                + (keysStay ? ". They stay in the cluster, below bench/." : ""));
+                + (keysStay ? ". They remain in the cluster, under bench/." : ""));
         if (result.overwritten() > 0) {
             lines.add("Another bench overwrote " + Phrases.count(result.overwritten(), "key"));
         }

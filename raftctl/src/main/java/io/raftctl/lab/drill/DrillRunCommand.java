@@ -87,7 +87,7 @@ final class DrillRunCommand extends Verb {
     private void cleanUp(Path clusterDir, boolean existed) {
         if (keep.isSet() && Playground.exists(clusterDir)) {
             globals().invocation().changed();
-            globals().say("The cluster stays in " + clusterDir);
+            globals().say("The cluster remains in " + clusterDir);
             globals().say("  next: " + Playground.command(clusterDir, "status"));
             globals().say("  to delete it: " + Playground.command(clusterDir, "destroy"));
         } else {

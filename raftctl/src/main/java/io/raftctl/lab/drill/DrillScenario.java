@@ -45,7 +45,7 @@ abstract class DrillScenario {
         runner.step(
                 "one-leader",
                 "Write before=1",
-                "one node leads, and the write is acknowledged",
+                "one node is the leader, and the write is acknowledged",
                 evidence -> {
                     write(evidence, "before", "1");
                     leader.set(expectOneLeader(evidence, cluster.nodes()));

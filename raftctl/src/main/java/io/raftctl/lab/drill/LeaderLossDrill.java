@@ -43,8 +43,8 @@ final class LeaderLossDrill extends DrillScenario {
                 leader != null && leader.term() > term,
                 leader == null
                         ? "the nodes do not agree on a leader"
-                        : leader.id() + " leads in term " + leader.term() + "; " + id
-                                + " led in term " + term);
+                        : leader.id() + " is the leader in term " + leader.term() + "; " + id
+                                + " was the leader in term " + term);
         Elected elected = elected(left, NEEDED);
         evidence.expect(
                 elected != null,

@@ -28,7 +28,7 @@ final class MembershipDrill extends DrillScenario {
         runner.step(
                 "one-leader",
                 "Write before=1",
-                "one of three nodes leads, and the write is acknowledged",
+                "one of three nodes is the leader, and the write is acknowledged",
                 evidence -> {
                     write(evidence, "before", "1");
                     expectOneLeader(evidence, INITIAL_VOTERS);

@@ -21,7 +21,7 @@ record StepResult(
     StepResult {
         evidence = List.copyOf(evidence);
         if (evidence.isEmpty()) {
-            throw new IllegalArgumentException("nothing was seen for claim " + claim);
+            throw new IllegalArgumentException("there is no evidence for claim " + claim);
         }
     }
 

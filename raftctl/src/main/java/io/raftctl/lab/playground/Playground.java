@@ -78,7 +78,7 @@ public final class Playground {
             throw PlaygroundException.cannot("read", dir, e);
         }
         throw refused(
-                dir + " is not a playground and is not empty",
+                dir + " is neither a playground nor empty",
                 "choose a new or empty directory with --dir");
     }
 
@@ -88,7 +88,7 @@ public final class Playground {
             throw new PlaygroundException(
                     ErrorCode.NOT_FOUND,
                     "no playground in " + dir,
-                    "name its directory with --dir",
+                    "specify the playground's directory with --dir",
                     "or start one: " + command(dir, "--detach"));
         }
         return at(dir, PortLayout.read(dir));
@@ -325,7 +325,7 @@ public final class Playground {
             if (!Deadline.after(SIGNAL_TIME).await(() -> node.state() == wanted)) {
                 throw new PlaygroundException(
                         ErrorCode.FAILED,
-                        node.id() + " did not react to " + (paused ? "SIGSTOP" : "SIGCONT"),
+                        node.id() + " did not respond to " + (paused ? "SIGSTOP" : "SIGCONT"),
                         command("status"));
             }
             return true;
@@ -392,7 +392,8 @@ public final class Playground {
         } catch (IOException e) {
             throw new PlaygroundException(
                     ErrorCode.PARTLY_DONE,
-                    "the playground is deleted, but " + dir + " stays: " + FileProblem.reason(e),
+                    "the playground was deleted, but " + dir + " could not be removed: "
+                            + FileProblem.reason(e),
                     "ls -la " + ShellWord.of(dir.toString()));
         }
     }

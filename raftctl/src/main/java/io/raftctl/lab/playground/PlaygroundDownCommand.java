@@ -29,7 +29,7 @@ final class PlaygroundDownCommand extends Verb {
     protected void run() {
         if (!Playground.exists(directory.path())) {
             directory.print(false, "", "No playground in " + directory.path());
-            globals().say("  next: name its directory with --dir");
+            globals().say("  next: specify the playground's directory with --dir");
             return;
         }
         Playground playground = directory.open();

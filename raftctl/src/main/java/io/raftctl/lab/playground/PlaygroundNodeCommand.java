@@ -34,7 +34,7 @@ final class PlaygroundNodeCommand extends Verb {
         RESUME(
                 Effect.ADJUSTS_LOCAL,
                 "running",
-                "Continue a frozen node (SIGCONT)",
+                "Resume a frozen node (SIGCONT)",
                 "Undoes playground pause.");
 
         private final Effect effect;
@@ -113,7 +113,7 @@ final class PlaygroundNodeCommand extends Verb {
 
     private String whyUnchanged(LocalNode node) {
         return action == NodeAction.START && node.state() == LocalNode.State.PAUSED
-                ? " is paused; to continue it: " + directory.command("resume " + node.id())
+                ? " is paused; to resume it: " + directory.command("resume " + node.id())
                 : " is already " + action.result;
     }
 }

@@ -79,7 +79,7 @@ final class PlaygroundSlowCommand extends Verb {
     private static void checkLimit(String option, @Nullable Duration given) {
         if (given != null && given.compareTo(LONGEST) > 0) {
             throw Failure.usage(option + " " + Text.exactly(given.toMillis())
-                            + " is longer than the limit of "
+                            + " exceeds the limit of "
                             + Phrases.duration(LONGEST.toMillis()))
                     .withNext(option + " " + Text.exactly(LONGEST.toMillis()));
         }

@@ -139,7 +139,7 @@ final class UpOptions {
                 return (int) port;
             }
         } catch (IllegalArgumentException e) {
-            throw Failure.usage("--base-port '" + basePort + "' is not a port")
+            throw Failure.usage("--base-port '" + basePort + "' is not a valid port")
                     .withNext(PORT_ADVICE);
         }
         throw Failure.usage("--base-port " + basePort + " is not between 1 and " + highest)

@@ -166,7 +166,7 @@ class ContextCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "test -e b:2 | 6 | the context test exists",
+                "test -e b:2 | 6 | the context test already exists",
                 "none -e b:2 | 2 | is not a valid context name",
                 "a]b -e b:2 | 2 | is not a valid context name",
                 "a | 2 | add --endpoints",
@@ -263,7 +263,7 @@ class ContextCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "prodution = true | prodution is not a setting",
+                "prodution = true | prodution is not a valid setting",
                 "production = \"yes\" | production must be true or false",
                 "color = red | the value red needs quotes",
                 "color = \"pink\" | color cannot be 'pink'",

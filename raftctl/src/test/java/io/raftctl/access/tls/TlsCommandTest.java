@@ -269,7 +269,7 @@ class TlsCommandTest {
         assertUnchanged("init pki n1=10.0.0.1:7001", 0, "");
         Files.delete(pki().resolve("ca.key"));
         assertUnchanged("init pki " + NODES, 0, "has no ca.key");
-        assertUnchanged("init pki n4=10.0.0.4:7001", 7, "put ca.key back");
+        assertUnchanged("init pki n4=10.0.0.4:7001", 7, "restore ca.key");
     }
 
     private void assertUnchanged(String line, int exit, String message) throws IOException {
@@ -310,7 +310,7 @@ class TlsCommandTest {
         assertUnchanged("init pki " + NODES + " --san db.example", 6, "db.example --overwrite");
         succeed("client pki admin --role reader --overwrite");
         assertUnchanged("init pki " + NODES, 6, "--role admin --overwrite");
-        assertUnchanged("init pki/n1 " + NODES, 6, "name a new or empty directory");
+        assertUnchanged("init pki/n1 " + NODES, 6, "specify a new or empty directory");
     }
 
     @ParameterizedTest

@@ -89,7 +89,8 @@ class FileInstallTest {
         cluster.on(OpCase.SNAPSHOT_UPLOAD, (_, request, body) -> {
             if (steps.equals(List.of(SnapshotUpload.Step.PLAN, SnapshotUpload.Step.BEGIN))) {
                 steps.add(request.getSnapshotUpload().getStep());
-                return Answer.failed(ErrorCode.NOT_FOUND, "n3 no longer expects the file");
+                return Answer.failed(
+                        ErrorCode.NOT_FOUND, "n3 is no longer waiting for this upload");
             }
             return take(request.getSnapshotUpload(), body);
         });

@@ -261,11 +261,13 @@ class SnapshotTest {
         byte[] flipped = bytes.clone();
         flipped[bytes.length - 60] ^= 1;
         assertDamaged(flipped, "wrong block checksum");
-        assertDamaged(Arrays.copyOf(bytes, bytes.length - 1), "is cut off after ");
-        assertDamaged(Arrays.copyOf(bytes, 1), "header of at least 80 bytes is cut off after 1");
+        assertDamaged(Arrays.copyOf(bytes, bytes.length - 1), "is truncated after ");
+        assertDamaged(Arrays.copyOf(bytes, 1), "header of at least 80 bytes is truncated after 1");
         assertDamaged("hello\n".getBytes(UTF_8), "not a snapshot");
         assertDamaged(new SampleLog(new UUID(3, 3)).records(1), "not a snapshot");
-        assertDamaged(Arrays.copyOf(bytes, bytes.length + 1), "extra bytes follow the end");
+        assertDamaged(
+                Arrays.copyOf(bytes, bytes.length + 1),
+                "unexpected bytes after the end of the snapshot");
     }
 
     private void assertDamaged(byte[] bytes, String reason) throws IOException {

@@ -362,7 +362,7 @@ class StatusCommandTest {
         cluster.node(3).announce("1.4.0");
         assertThat(cluster.cli().run("status").out())
                 .containsPattern("n3 .* refused")
-                .contains("n3 runs raftd 1.4, and this release needs 2.0.0 or newer")
+                .contains("n3 runs raftd 1.4, but this release requires 2.0.0 or newer")
                 .contains("upgrade all nodes to 2.0.0 first");
     }
 

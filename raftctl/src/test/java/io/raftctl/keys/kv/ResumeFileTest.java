@@ -17,7 +17,8 @@ class ResumeFileTest {
     void refusesAFileThatNoWatchHasLeft(String name, @TempDir Path directory) throws IOException {
         Path place = directory.resolve("place");
         Path beside = Files.writeString(directory.resolve(name), "mine");
-        assertThatThrownBy(() -> new ResumeFile(place, "")).hasMessageContaining(name + " exists");
+        assertThatThrownBy(() -> new ResumeFile(place, ""))
+                .hasMessageContaining(name + " already exists");
         assertThat(beside).hasContent("mine");
 
         Files.delete(beside);

@@ -35,7 +35,7 @@ class TraceTranscriptTest {
                 Request.OpCase.TRACE_READ,
                 Response.newBuilder()
                         .setCode(ErrorCode.NOT_FOUND.number())
-                        .setMessage("n1 has no step times for index 121"));
+                        .setMessage("n1 has no step timings for index 121"));
         transcript
                 .comment("The leader no longer has the times.")
                 .run(cluster.cli(), "trace", "put", "k", "v")

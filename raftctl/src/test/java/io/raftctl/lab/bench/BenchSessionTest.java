@@ -101,7 +101,7 @@ class BenchSessionTest {
         byte[] value = other.blank();
         other.stamp(value, 0);
         afterWrite(() -> store.put(KEY, value));
-        assertThat(bench("get --keys 5").err()).contains("another bench is using them");
+        assertThat(bench("get --keys 5").err()).contains("another benchmark is using them");
         assertThat(store.keys()).hasSize(5);
     }
 
@@ -126,7 +126,7 @@ class BenchSessionTest {
         cluster.on(OpCase.DELETE, (node, request, body) -> Answer.failed(ErrorCode.FAILED, "no"));
         Result result = bench("get --keys 5");
         assertThat(result.exit()).isEqualTo(9);
-        assertThat(result.err()).contains(KEY + " is missing", "bench leaves up to 5 keys");
+        assertThat(result.err()).contains(KEY + " is missing", "bench left up to 5 keys");
     }
 
     @Test

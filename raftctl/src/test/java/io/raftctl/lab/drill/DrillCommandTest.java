@@ -72,7 +72,7 @@ class DrillCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "split-brain --base-port x | --base-port 'x' is not a port",
+                "split-brain --base-port x | --base-port 'x' is not a valid port",
                 "split-brain --base-port 65534 | --base-port 65534 is not between 1 and 65531",
                 "split-brain extra | unexpected argument 'extra'",
                 "earthquake | no command 'earthquake'"

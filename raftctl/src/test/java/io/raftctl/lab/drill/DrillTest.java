@@ -83,7 +83,7 @@ class DrillTest {
         IllegalArgumentException e = catchThrowableOfType(
                 IllegalArgumentException.class,
                 () -> runner.step("empty", "does nothing", "all is well", evidence -> {}));
-        assertThat(e).hasMessage("nothing was seen for claim empty");
+        assertThat(e).hasMessage("there is no evidence for claim empty");
     }
 
     /**

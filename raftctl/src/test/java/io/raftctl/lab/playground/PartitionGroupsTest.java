@@ -88,8 +88,8 @@ class PartitionGroupsTest {
                 "2 | slow n1 | --link or --disk is missing",
                 "2 | slow --disk 5ms | ID is missing",
                 "2 | slow n1 --disk 5 | --disk: '5' has no unit",
-                "2 | slow n1 --disk 61s | --disk 61s is longer than the limit of 60 s",
-                "2 | slow n1 --link 2m | --link 2m is longer than the limit of 60 s",
+                "2 | slow n1 --disk 61s | --disk 61s exceeds the limit of 60 s",
+                "2 | slow n1 --link 2m | --link 2m exceeds the limit of 60 s",
                 "7 | slow n5 --disk 5ms | no node 'n5'",
                 "6 | slow n1 --disk 5ms | next: raftctl playground start n1 --dir"
             })

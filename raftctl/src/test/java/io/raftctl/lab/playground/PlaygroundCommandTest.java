@@ -84,7 +84,8 @@ class PlaygroundCommandTest {
         for (String verb : List.of("kill", "start", "pause", "resume")) {
             Result result = run(verb, "n1");
             assertThat(result.exit()).isEqualTo(7);
-            assertThat(result.err()).contains("name its directory with --dir", "or start one");
+            assertThat(result.err())
+                    .contains("specify the playground's directory with --dir", "or start one");
         }
     }
 

@@ -94,7 +94,8 @@ class WrongFileTest {
     private void assertRefused(String export) {
         Cli.Result result = cluster.cli().stdin(export).run("kv", "import", "-y");
         assertThat(result.exit()).isEqualTo(1);
-        assertThat(result.err()).contains("the export has failed, so nothing is imported");
+        assertThat(result.err())
+                .contains("this file comes from a failed export, so nothing was imported");
     }
 
     @Test

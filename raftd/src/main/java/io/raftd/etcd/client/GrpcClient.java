@@ -220,7 +220,7 @@ public final class GrpcClient implements AutoCloseable {
 
     private void start(OutgoingCall<?> call, Http2Headers headers) {
         if (nextStream < 0) {
-            fail("the connection has used all stream ids");
+            fail("the connection has run out of stream ids");
         }
         if (failure != null) {
             call.onEnd(unavailable());
@@ -358,7 +358,7 @@ public final class GrpcClient implements AutoCloseable {
                 result.completeExceptionally(new GrpcException(status));
             } else if (response == null) {
                 result.completeExceptionally(
-                        new GrpcException(RpcCode.INTERNAL, "the answer has no message"));
+                        new GrpcException(RpcCode.INTERNAL, "the answer contains no message"));
             } else {
                 result.complete(response);
             }

@@ -138,7 +138,8 @@ public final class GrpcFormat {
         }
         return new RpcStatus(
                 RpcCode.of(number),
-                unescape(trailers.get(MESSAGE, number < 0 ? "the answer is not gRPC" : "")),
+                unescape(trailers.get(
+                        MESSAGE, number < 0 ? "the answer is not a gRPC response" : "")),
                 unescape(trailers.get(CAUSE, "")));
     }
 

@@ -290,7 +290,9 @@ public final class Http2Link extends ByteToMessageDecoder {
 
     /** Returns the stream that a frame names, or null if it is closed. */
     private @Nullable LinkStream started(int id) throws Http2Exception {
-        require(id <= lastStarted && id % 2 == 1, "a frame names a stream that has not started");
+        require(
+                id <= lastStarted && id % 2 == 1,
+                "a frame refers to a stream that has not started");
         return streams.get(id);
     }
 
@@ -312,7 +314,9 @@ public final class Http2Link extends ByteToMessageDecoder {
         if (in.readableBytes() < preface.readableBytes()) {
             return false;
         }
-        require(in.readSlice(preface.readableBytes()).equals(preface), "the preface is wrong");
+        require(
+                in.readSlice(preface.readableBytes()).equals(preface),
+                "invalid connection preface");
         awaitsPreface = false;
         return true;
     }
@@ -337,7 +341,7 @@ public final class Http2Link extends ByteToMessageDecoder {
                 ChannelHandlerContext ctx, int id, Http2Headers headers, int padding, boolean last)
                 throws Http2Exception {
             require(ready, "the first frame is not SETTINGS");
-            require(id % 2 == 1, "a stream has an even id");
+            require(id % 2 == 1, "invalid stream id: it must be odd");
             if (isNew(id)) {
                 if (admit(id)) {
                     owner.onStream(id, headers);
@@ -349,7 +353,7 @@ public final class Http2Link extends ByteToMessageDecoder {
             }
             // After its first headers, a request can only have trailers.
             boolean misplaced = server && (!last || headers.method() != null);
-            require(!misplaced || streams.containsKey(id), "a new stream has too low an id");
+            require(!misplaced || streams.containsKey(id), "the id of a new stream is too low");
             LinkStream stream = receiving(id);
             if (stream != null && misplaced) {
                 stream.reset(Http2Error.PROTOCOL_ERROR);

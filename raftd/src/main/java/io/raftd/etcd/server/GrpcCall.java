@@ -66,7 +66,7 @@ final class GrpcCall extends IncomingCall implements LinkStream.Receiver {
                     HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE,
                     RpcCode.INVALID_ARGUMENT,
                     Advice.join(
-                            "raftd: the content type '" + type + "' is not gRPC's",
+                            "raftd: the content type '" + type + "' is not valid for gRPC",
                             "send " + GrpcFormat.CONTENT_TYPE));
         } else if (!HttpMethod.POST.asciiName().contentEquals(verb)) {
             refuse(

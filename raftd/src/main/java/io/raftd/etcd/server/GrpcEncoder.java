@@ -58,7 +58,8 @@ final class GrpcEncoder implements PieceEncoder {
                 throw new GrpcException(
                         RpcCode.RESOURCE_EXHAUSTED,
                         Advice.join(
-                                "raftd: the answer has " + bytes + " bytes, and gRPC allows 2 GiB",
+                                "raftd: the answer is too large: " + bytes
+                                        + " bytes, but gRPC allows at most 2 GiB",
                                 "read the keys in pages, with a limit"));
             }
             writing = true;

@@ -354,7 +354,7 @@ abstract class IncomingCall implements RpcCall {
         return new RpcStatus(
                 RpcCode.UNAVAILABLE,
                 Advice.join(
-                        "raftd: the request arrives too slowly: under " + (PROGRESS_BYTES >> 10)
+                        "raftd: the request is arriving too slowly: under " + (PROGRESS_BYTES >> 10)
                                 + " KiB in " + TimeUnit.NANOSECONDS.toSeconds(limitNanos) + " s"
                                 + condition,
                         "send it again"));

@@ -71,7 +71,7 @@ public sealed interface Command
     static void checkKey(byte[] key) {
         if (key.length == 0 || key.length > MAX_KEY_BYTES) {
             throw new IllegalArgumentException(
-                    "the key has " + key.length + " bytes; it must have 1 to " + MAX_KEY_BYTES);
+                    "the key is " + key.length + " bytes long; it must be 1 to " + MAX_KEY_BYTES);
         }
     }
 }

@@ -105,12 +105,13 @@ public final class CommandCodec {
         try {
             Proposal proposal = decode(in);
             if (in.hasRemaining()) {
-                throw new IllegalArgumentException(
-                        "command ends " + in.remaining() + " bytes before its record does");
+                throw new IllegalArgumentException("invalid command: " + in.remaining()
+                        + " unexpected bytes at the end of the record");
             }
             return proposal;
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("command is cut off after " + length + " bytes", e);
+            throw new IllegalArgumentException(
+                    "the command is truncated after " + length + " bytes", e);
         }
     }
 
@@ -123,7 +124,7 @@ public final class CommandCodec {
         byte version = in.get();
         if (version < VERSION || version > VERSION_CHECKED) {
             throw new IllegalArgumentException(
-                    "this raftd does not know command version " + version);
+                    "this raftd does not support command version " + version);
         }
         byte kind = in.get();
         SessionStamp stamp = new SessionStamp(id(in), in.getLong(), in.getLong(), in.getLong());
@@ -153,7 +154,7 @@ public final class CommandCodec {
             case MVCC -> MvccFormat.decode(in);
             default ->
                 throw new IllegalArgumentException(
-                        "command kind " + kind + " is not known to this version");
+                        "command kind " + kind + " is not supported by this release");
         };
         return new Proposal(stamp, command, caller, checkedAt);
     }
@@ -193,7 +194,7 @@ public final class CommandCodec {
             case VALUE -> new Expect.Value(bytes(in, in.getInt()));
             default ->
                 throw new IllegalArgumentException(
-                        "expectation " + kind + " is not known to this version");
+                        "condition kind " + kind + " is not supported by this release");
         };
     }
 

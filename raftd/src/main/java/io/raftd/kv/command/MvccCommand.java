@@ -116,7 +116,7 @@ public sealed interface MvccCommand extends Command
         public LimitHistory {
             if (bytes < 1) {
                 throw new IllegalArgumentException(
-                        "the history limit " + bytes + " is not positive");
+                        "the history limit " + bytes + " must be positive");
             }
         }
     }

@@ -189,6 +189,7 @@ final class MvccFormat {
     }
 
     private static IllegalArgumentException unknown(String what, byte code) {
-        return new IllegalArgumentException(what + " " + code + " is not known to this version");
+        return new IllegalArgumentException(
+                what + " " + code + " is not supported by this release");
     }
 }

@@ -42,8 +42,8 @@ public sealed interface RestoreStep extends Command {
 
     static void checkRevision(long revision) {
         if (revision < 0 || revision > MAX_REVISION) {
-            throw new IllegalArgumentException(
-                    "the revision " + revision + " is not within 0 to " + MAX_REVISION);
+            throw new IllegalArgumentException("the revision " + revision
+                    + " is outside the valid range 0 to " + MAX_REVISION);
         }
     }
 
@@ -99,7 +99,7 @@ public sealed interface RestoreStep extends Command {
             long bytes = pairs.stream().mapToLong(Pair::bytes).sum();
             long origins = pairs.stream().filter(pair -> pair.origin() != null).count();
             if (origins < pairs.size() && (origins > 0 || !leases.isEmpty())) {
-                throw new IllegalArgumentException("a key of an import lacks its revisions");
+                throw new IllegalArgumentException("an imported key is missing its revisions");
             }
             if (number < 0
                     || pairs.isEmpty() && leases.isEmpty()
@@ -133,7 +133,7 @@ public sealed interface RestoreStep extends Command {
         public Lease {
             MvccCommand.checkTtl(ttlMs);
             if (id == 0) {
-                throw new IllegalArgumentException("a lease has the id 0");
+                throw new IllegalArgumentException("a lease id must not be 0");
             }
         }
     }
@@ -142,8 +142,9 @@ public sealed interface RestoreStep extends Command {
     record Origin(long createRevision, long modRevision, long version, long lease) {
         public Origin {
             if (createRevision < 1 || modRevision < createRevision || version < 1) {
-                throw new IllegalArgumentException("no key is created at revision " + createRevision
-                        + " and has version " + version + " at " + modRevision);
+                throw new IllegalArgumentException(
+                        "invalid key metadata: create revision " + createRevision + ", version "
+                                + version + ", mod revision " + modRevision);
             }
         }
     }
@@ -159,8 +160,8 @@ public sealed interface RestoreStep extends Command {
         public Pair {
             Command.checkKey(key);
             if (key.length + value.length > CommandCodec.MAX_PAIR_BYTES) {
-                throw new IllegalArgumentException("the key and value have "
-                        + ((long) key.length + value.length) + " bytes together; the limit is "
+                throw new IllegalArgumentException("the key and value are too large: "
+                        + ((long) key.length + value.length) + " bytes; the limit is "
                         + CommandCodec.MAX_PAIR_BYTES);
             }
         }

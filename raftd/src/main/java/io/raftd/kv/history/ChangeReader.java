@@ -78,7 +78,7 @@ final class ChangeReader implements ChangeSource {
             throw UnreadableChange.leftOut(position);
         }
         if (ChangeFormat.length(frame) < 0) {
-            throw new UnreadableChange(position, "a record has the invalid length " + frame);
+            throw new UnreadableChange(position, "invalid record length " + frame);
         }
         return frame;
     }

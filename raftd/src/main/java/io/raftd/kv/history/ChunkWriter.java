@@ -197,7 +197,7 @@ final class ChunkWriter {
             space.warnings()
                     .accept(Advice.join(
                             "cannot write the history: " + FileProblem.reason(failure)
-                                    + "; it may become shorter",
+                                    + "; older revisions may be dropped",
                             "check the disk and its free space"));
         }
         failing = failure != null;

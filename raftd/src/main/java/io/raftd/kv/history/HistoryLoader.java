@@ -147,7 +147,7 @@ public final class HistoryLoader {
             space.warnings()
                     .accept(Advice.join(
                             "cannot read the index of the history: " + FileProblem.reason(e)
-                                    + "; this start takes longer",
+                                    + "; startup will take longer",
                             "check the disk"));
             // The failed read may have linked some keys already. Undo that, because the scan that
             // follows skips the keys that have a position.

@@ -159,7 +159,8 @@ public final class HistorySnapshot implements AutoCloseable {
                 last = change;
             }
             if (found != changes) {
-                throw new UnreadableChange(start, "the disk had no space for earlier changes");
+                throw new UnreadableChange(
+                        start, "earlier changes were not stored, because the disk was full");
             }
         } catch (UnreadableChange e) {
             throw new MissingChanges(
@@ -178,7 +179,7 @@ public final class HistorySnapshot implements AutoCloseable {
         try {
             log.space.files().mark(index, end);
         } catch (IOException e) {
-            warn("cannot fsync the history", e, "it may be shorter after a restart");
+            warn("cannot fsync the history", e, "some revisions may be missing after a restart");
             return;
         }
         if (!indexed.isEmpty()) {

@@ -59,6 +59,6 @@ final class UnreadableChange extends IOException {
     }
 
     static UnreadableChange absent(long position) {
-        return new UnreadableChange(position, "its file is missing or cut off", true);
+        return new UnreadableChange(position, "its file is missing or truncated", true);
     }
 }

@@ -137,8 +137,8 @@ public final class StoreReader implements StateMachine.Answer {
 
     private KeysAt at(long revision) {
         if (revision != 0 && (revision < oldestViewable() || revision > revision())) {
-            throw new IllegalArgumentException("revision " + revision + " is not within "
-                    + oldestViewable() + " to " + revision());
+            throw new IllegalArgumentException("revision " + revision
+                    + " is outside the readable range " + oldestViewable() + " to " + revision());
         }
         return keys.at(revision);
     }
@@ -154,8 +154,8 @@ public final class StoreReader implements StateMachine.Answer {
      */
     public ChangeCursor changes(long from, long skip, @Nullable KeyRange withPrevious) {
         if (from < oldestRetained()) {
-            throw new IllegalArgumentException(
-                    "revision " + from + " is older than the oldest, " + oldestRetained());
+            throw new IllegalArgumentException("revision " + from
+                    + " is older than the oldest retained revision, " + oldestRetained());
         }
         return new ChangeCursor(keys.history(), keys.base(), from, skip, revision(), withPrevious);
     }

@@ -148,7 +148,8 @@ public final class Autopilot {
         }
         if (!on) {
             return Advice.of(
-                    self.replica().node() + " is the leader, but lacks --autopilot", askDoctor);
+                    self.replica().node() + " is the leader, but is running without --autopilot",
+                    askDoctor);
         }
         return tasks.stream()
                 .filter(task -> task.node().equals(applicant))
@@ -339,7 +340,7 @@ public final class Autopilot {
                 record(
                         task.node(),
                         task.action(),
-                        task.reason() + "; the leader changed before that was committed");
+                        task.reason() + "; the leader changed before the change was committed");
             }
         }
     }

@@ -139,7 +139,7 @@ record Rules(
             Task task = Task.of(applicant.node(), AutopilotAction.REPLACE);
             return Objects.requireNonNullElse(
                     notAlone(task, applicant, "its old disk"),
-                    task.acting("the new one has caught up", new Replace(name(old), name)));
+                    task.acting("the new disk has caught up", new Replace(name(old), name)));
         }
         Task task = Task.of(applicant.node(), AutopilotAction.PROMOTE);
         if (applicant.steadyMs() == 0) {
@@ -147,10 +147,11 @@ record Rules(
         }
         return applicant.steadyMs() < STEADY_MS
                 ? task.waiting(
-                        "it must keep up for " + Phrases.duration(STEADY_MS),
+                        "it must keep up with the leader for " + Phrases.duration(STEADY_MS),
                         STEADY_MS - applicant.steadyMs())
                 : task.acting(
-                        "it has kept up for " + Phrases.duration(STEADY_MS), new Promote(name));
+                        "it has kept up with the leader for " + Phrases.duration(STEADY_MS),
+                        new Promote(name));
     }
 
     private Task move(Applicant applicant, Member stored) {
@@ -174,7 +175,7 @@ record Rules(
                         unreached(task, applicant),
                         backOff(task, applicant.id())),
                 task.acting(
-                        "its files are damaged, and the others have a leader",
+                        "its files are damaged, and the other nodes have a leader",
                         new CountRepair(group().repairsOf(applicant.id()).another(nowMs))));
     }
 
@@ -231,7 +232,7 @@ record Rules(
         return applicant.node().replica().equals(leader)
                         || applicant.application().heard().contains(leader)
                 ? null
-                : task.blocked(leader.node() + " has not reached it at "
+                : task.blocked(leader.node() + " has not been able to connect to it at "
                         + applicant.node().address());
     }
 

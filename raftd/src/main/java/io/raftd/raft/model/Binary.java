@@ -136,7 +136,7 @@ public final class Binary {
             int flag = unsignedByte();
             if (flag > 1) {
                 throw new IllegalArgumentException(
-                        what + " has a flag of " + flag + " at byte " + (at - 1));
+                        what + " has an invalid flag " + flag + " at byte " + (at - 1));
             }
             return flag == 1;
         }
@@ -178,14 +178,14 @@ public final class Binary {
         void end() {
             if (at != b.length) {
                 throw new IllegalArgumentException(
-                        what + " ends at byte " + at + " of " + b.length);
+                        what + " has trailing data after byte " + at + " of " + b.length);
             }
         }
 
         /** Skips {@code n} bytes and returns the offset of the first one. */
         private int skip(int n) {
             if (n > b.length - at) {
-                throw new IllegalArgumentException(what + " is cut off at byte " + b.length);
+                throw new IllegalArgumentException(what + " is truncated at byte " + b.length);
             }
             int from = at;
             at += n;

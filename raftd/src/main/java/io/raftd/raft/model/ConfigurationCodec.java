@@ -49,8 +49,8 @@ public final class ConfigurationCodec {
         ReadLease lease = c.lease();
         boolean autopilot = remembers(c.current()) || c.old() != null && remembers(c.old());
         if (autopilot && c.featureLevel() < Configuration.AUTOPILOT_LEVEL) {
-            throw new IllegalArgumentException(
-                    "feature level " + c.featureLevel() + " cannot hold " + c);
+            throw new IllegalArgumentException("feature level " + c.featureLevel()
+                    + " does not support the configuration " + c);
         }
         if (c.featureLevel() > Configuration.FIRST_LEVEL) {
             w.unsignedByte(autopilot ? WITH_AUTOPILOT : WITH_LEVEL, "version")
@@ -104,7 +104,7 @@ public final class ConfigurationCodec {
         int version = r.unsignedByte();
         if (version < 1 || version > WITH_AUTOPILOT) {
             throw new IllegalArgumentException(
-                    "configuration version " + version + " is not known to this version");
+                    "configuration version " + version + " is not supported by this release");
         }
         int level = version >= WITH_LEVEL ? level(r) : Configuration.FIRST_LEVEL;
         boolean leased = version >= WITH_LEVEL ? r.flag() : version == WITH_LEASE;
@@ -124,8 +124,8 @@ public final class ConfigurationCodec {
     private static int level(Binary.Reader r) {
         int level = r.unsignedByte();
         if (level <= Configuration.FIRST_LEVEL || level > Configuration.NEWEST_LEVEL) {
-            throw new IllegalArgumentException("configuration of feature level " + level
-                    + ", which this version does not support");
+            throw new IllegalArgumentException("the configuration has feature level " + level
+                    + ", which this release does not support");
         }
         return level;
     }

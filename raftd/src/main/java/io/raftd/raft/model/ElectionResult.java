@@ -71,8 +71,7 @@ public record ElectionResult(
         Binary.Reader r = new Binary.Reader(payload, "election result");
         int version = r.unsignedByte();
         if (version != VERSION) {
-            throw new IllegalArgumentException(
-                    "the election result has the unknown version " + version);
+            throw new IllegalArgumentException("unsupported election result version " + version);
         }
         boolean transfer = r.flag();
         long electionMs = r.number();

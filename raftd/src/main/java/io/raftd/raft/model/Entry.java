@@ -60,7 +60,7 @@ public final class Entry {
         int length = HEADER + payload.length;
         if (length > MAX_BYTES) {
             throw new IllegalArgumentException(
-                    "the record has " + length + " bytes; the limit is " + MAX_BYTES);
+                    "the record is too large: " + length + " bytes; the limit is " + MAX_BYTES);
         }
         byte[] b = new byte[length];
         Binary.putInt(b, 0, length);
@@ -112,14 +112,15 @@ public final class Entry {
      */
     public static @Nullable String defect(byte[] b, int offset, int available) {
         if (available < HEADER) {
-            return "record header of " + HEADER + " bytes is cut off after " + available;
+            return "record header of " + HEADER + " bytes is truncated after " + available;
         }
         int length = Binary.getInt(b, offset);
         if (length < HEADER || length > MAX_BYTES) {
-            return "record length " + length + " is not within " + HEADER + " to " + MAX_BYTES;
+            return "record length " + length + " is outside the valid range " + HEADER + " to "
+                    + MAX_BYTES;
         }
         if (length > available) {
-            return "record of " + length + " bytes is cut off after " + available;
+            return "record of " + length + " bytes is truncated after " + available;
         }
         int stored = Binary.getInt(b, offset + 4);
         int actual = crc(b, offset, length);
@@ -130,7 +131,7 @@ public final class Entry {
                 || !EntryType.isKnown(b[offset + 13])
                 || b[offset + 14] != 0
                 || b[offset + 15] != 0) {
-            return "record of version %d, type %d, codec %d, flags %d is not known here"
+            return "unsupported record: version %d, type %d, codec %d, flags %d"
                     .formatted(b[offset + 12], b[offset + 13], b[offset + 14], b[offset + 15]);
         }
         return null;

@@ -31,7 +31,7 @@ public enum EntryType {
     public static EntryType of(byte code) {
         if (!isKnown(code)) {
             throw new IllegalArgumentException(
-                    "entry type " + code + " is not known to this version");
+                    "entry type " + code + " is not supported by this release");
         }
         return BY_CODE[code];
     }

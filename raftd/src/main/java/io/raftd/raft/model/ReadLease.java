@@ -26,11 +26,11 @@ public record ReadLease(long durationMs, long maxDriftPpm) {
     public ReadLease {
         if (durationMs < MIN_MS || durationMs > MAX_MS) {
             throw new IllegalArgumentException("a read lease of " + durationMs
-                    + " ms is not within " + MIN_MS + " ms to " + MAX_MS + " ms");
+                    + " ms is outside the valid range " + MIN_MS + " ms to " + MAX_MS + " ms");
         }
         if (maxDriftPpm < 1 || maxDriftPpm > MAX_DRIFT_PPM) {
-            throw new IllegalArgumentException(
-                    "a drift of " + maxDriftPpm + " ppm is not within 1 to " + MAX_DRIFT_PPM);
+            throw new IllegalArgumentException("a drift of " + maxDriftPpm
+                    + " ppm is outside the valid range 1 to " + MAX_DRIFT_PPM);
         }
     }
 

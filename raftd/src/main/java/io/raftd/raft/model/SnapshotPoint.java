@@ -21,8 +21,8 @@ public record SnapshotPoint(
         Configuration configuration) {
     public SnapshotPoint {
         if (index < 1 || configurationIndex < 1 || configurationIndex > index) {
-            throw new IllegalArgumentException("configuration " + configurationIndex
-                    + " is not within 1 to the snapshot's index " + index);
+            throw new IllegalArgumentException("configuration index " + configurationIndex
+                    + " must be between 1 and the snapshot's index " + index);
         }
     }
 }

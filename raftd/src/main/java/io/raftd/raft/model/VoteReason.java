@@ -48,7 +48,7 @@ public enum VoteReason {
     public static VoteReason of(int code) {
         if (code < 1 || code > ALL.length) {
             throw new IllegalArgumentException(
-                    "vote reason " + code + " is not known to this version");
+                    "vote reason " + code + " is not supported by this release");
         }
         return ALL[code - 1];
     }

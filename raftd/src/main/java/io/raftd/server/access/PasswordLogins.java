@@ -71,8 +71,7 @@ public record PasswordLogins(Authorizer authorizer, Passwords passwords, Duratio
                 case TOO_EARLY ->
                     refused.accept(new FrameException(ErrorCode.BUSY, Denial.OLD_RIGHTS.message()));
                 case BUSY ->
-                    refused.accept(
-                            new FrameException(ErrorCode.BUSY, "too many logins are waiting"));
+                    refused.accept(new FrameException(ErrorCode.BUSY, "too many pending logins"));
             }
         };
         Attempt attempt = new Attempt(presented, user, password, Tokens.NEVER, wanted, answer);

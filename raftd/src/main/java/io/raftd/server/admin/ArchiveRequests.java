@@ -75,13 +75,14 @@ public final class ArchiveRequests {
             Archive.@Nullable Usage before, Archive.@Nullable Usage now) {
         if (now != null && now.mountedApart() && before == null) {
             log.warn(Advice.join(
-                    "old files are deleted, because the archive is on another file system",
+                    "old files are being deleted instead of archived, because the archive is on"
+                            + " another file system",
                     "put log, snapshots and archive on one file system, or set --keep-log 0"));
         }
         if (now != null && now.lacksSpace() && (before == null || !before.lacksSpace())) {
             log.warn(Advice.join(
-                    "the archive has space for " + Phrases.size(now.spaceBytes())
-                            + ", too little to reach back " + Phrases.duration(now.wantedMs()),
+                    "the archive is limited to " + Phrases.size(now.spaceBytes())
+                            + ", which is too small to cover " + Phrases.duration(now.wantedMs()),
                     (now.diskLimits() ? "free disk space" : "raise --keep-log-size")
                             + ", or lower --keep-log"));
         }

@@ -285,8 +285,8 @@ public final class StatusReport {
         String node = now.self().node();
         return apart
                 ? Advice.of(
-                        "the cluster has " + node + " at " + entry.address() + ", but it is at "
-                                + now.address(),
+                        "the cluster lists " + node + " at " + entry.address()
+                                + ", but it is running at " + now.address(),
                         Step.of(
                                         now.lifecycle().autopilot()
                                                 ? "wait for the autopilot, or run:"

@@ -22,6 +22,6 @@ public final class TraceRequests {
                 : "index " + Long.toUnsignedString(wire.getIndex());
         return ClientResponse.failed(
                 ErrorCode.NOT_FOUND,
-                report.node().self().node() + " has no step times for " + write);
+                report.node().self().node() + " has no step timings for " + write);
     }
 }

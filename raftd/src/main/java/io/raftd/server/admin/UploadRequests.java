@@ -42,7 +42,7 @@ public final class UploadRequests {
                 throw new IllegalArgumentException("the file's term, time or size is out of range");
             }
             if (!SHA_256.matcher(wire.getDigest()).matches()) {
-                throw new IllegalArgumentException("the file's digest is not a SHA-256");
+                throw new IllegalArgumentException("the file's digest is not a valid SHA-256 hash");
             }
             return new Described(
                     Uuids.uuid(wire.getCluster()),

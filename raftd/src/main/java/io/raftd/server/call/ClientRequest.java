@@ -208,7 +208,7 @@ public final class ClientRequest<T> implements Reply<T> {
                 : "the write is waiting for earlier ones";
         return ClientResponse.of(Response.newBuilder()
                 .setInterim(true)
-                .setMessage(confirmed ? "the node is reading many keys" : why));
+                .setMessage(confirmed ? "the node is busy with a large read" : why));
     }
 
     @Override
@@ -287,7 +287,7 @@ public final class ClientRequest<T> implements Reply<T> {
                         "the request was accepted, but its commit was not confirmed in time");
             case READ -> unconfirmed(status);
             case LOCAL ->
-                ClientResponse.failed(ErrorCode.FAILED, "the disk did not answer in time");
+                ClientResponse.failed(ErrorCode.FAILED, "the disk did not respond in time");
             case SNAPSHOT ->
                 ClientResponse.failed(ErrorCode.BUSY, "a snapshot is still in progress");
         };

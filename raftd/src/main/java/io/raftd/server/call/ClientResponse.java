@@ -43,7 +43,7 @@ public record ClientResponse(Response.Builder header, ByteString encoded, byte[]
             failed(ErrorCode.BUSY, "too many answers are waiting for clients to read them");
 
     public static final ClientResponse TOO_LATE =
-            failed(ErrorCode.BUSY, "the read has waited too long for its turn, or for memory");
+            failed(ErrorCode.BUSY, "the read has waited too long in the queue, or for memory");
 
     public static final ClientResponse BEHIND =
             failed(ErrorCode.BUSY, "this node has not applied its log yet");
@@ -256,7 +256,7 @@ public record ClientResponse(Response.Builder header, ByteString encoded, byte[]
                 failed(ErrorCode.FAILED, "the result does not fit in a 64-bit integer");
             case SESSION_EXPIRED -> failed(ErrorCode.SESSION_EXPIRED, "the session has expired");
             case RIGHTS_CHANGED ->
-                failed(ErrorCode.BUSY, "the users or roles have changed meanwhile");
+                failed(ErrorCode.BUSY, "the users or roles have changed in the meantime");
             case STALE ->
                 failed(ErrorCode.INVALID, "stale request: this session has already completed it");
         };

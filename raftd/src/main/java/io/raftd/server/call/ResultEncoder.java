@@ -141,11 +141,11 @@ public final class ResultEncoder {
                 rejected(
                         ErrorCode.DENIED,
                         Rejection.Cause.OUTSIDE_PREFIX,
-                        "the lease belongs to keys that this client may not write");
-            case USER_EXISTS -> like(declined, ErrorCode.COMPARE_FAILED, "the user exists already");
+                        "the lease is attached to keys that this client is not allowed to write");
+            case USER_EXISTS -> like(declined, ErrorCode.COMPARE_FAILED, "the user already exists");
             case USER_NOT_FOUND ->
                 like(declined, ErrorCode.NOT_FOUND, "no such user", Step.run("user", "list"));
-            case ROLE_EXISTS -> like(declined, ErrorCode.COMPARE_FAILED, "the role exists already");
+            case ROLE_EXISTS -> like(declined, ErrorCode.COMPARE_FAILED, "the role already exists");
             case ROLE_NOT_FOUND ->
                 like(declined, ErrorCode.NOT_FOUND, "no such role", Step.run("role", "list"));
             case ROLE_NOT_GRANTED ->
@@ -159,19 +159,19 @@ public final class ResultEncoder {
                 like(
                         declined,
                         ErrorCode.REFUSED,
-                        "authentication needs the user root",
+                        "authentication requires the user root to exist",
                         Step.run("user", "add", "root"));
             case NO_ROOT_ROLE ->
                 like(
                         declined,
                         ErrorCode.REFUSED,
-                        "root needs the role root",
+                        "the user root must have the role root",
                         Step.run("user", "grant-role", "root", "root"));
             case ROOT_IS_NEEDED ->
                 like(
                         declined,
                         ErrorCode.REFUSED,
-                        "the user root and its role must stay while authentication is on");
+                        "the user root and its role cannot be removed while authentication is on");
             case TOO_MANY_ACCOUNTS ->
                 like(
                         declined,
@@ -179,7 +179,10 @@ public final class ResultEncoder {
                         "the users and roles would exceed " + Phrases.size(Accounts.MAX_BYTES),
                         Step.of("delete some"));
             case WRITTEN_TO ->
-                like(declined, ErrorCode.COMPARE_FAILED, "a client has written to the cluster");
+                like(
+                        declined,
+                        ErrorCode.COMPARE_FAILED,
+                        "a client has already written to the cluster");
             case OUTSIDE_PREFIX ->
                 rejected(
                         ErrorCode.DENIED,

@@ -33,7 +33,7 @@ public final class DiskWarnings {
     /** Reports what has changed since the last call. */
     public void observe(boolean full, @Nullable String snapshotProblem) {
         if (snapshotProblem != null && !snapshotFailed) {
-            log.warn(Advice.join(snapshotProblem, "check the disk, then: raftctl doctor"));
+            log.warn(Advice.join(snapshotProblem, "check the disk, then run: raftctl doctor"));
             recordFault("snapshot", snapshotProblem);
         } else if (snapshotFailed && snapshotProblem == null) {
             log.info("snapshots succeed again");
@@ -56,7 +56,7 @@ public final class DiskWarnings {
             log.warn(Advice.join(problem, "check the disk, and the permissions of these files"));
             recordFault("snapshot_deletion", problem);
         } else if (deletionFailed && problem == null) {
-            log.info("the old snapshots are deleted");
+            log.info("the old snapshots have been deleted");
             journal.accept(EventType.STORAGE_RECOVERED, Map.of("kind", "snapshot_deletion"));
         }
         deletionFailed = problem != null;
@@ -85,7 +85,7 @@ public final class DiskWarnings {
             log.warn(Advice.join(problem, "check the disk"));
             recordFault("stalled", problem);
         } else if (stalledMs == 0 && wasStalled) {
-            log.info("the disk answers again");
+            log.info("the disk is responding again");
             journal.accept(EventType.STORAGE_RECOVERED, Map.of("kind", "stalled"));
         }
         wasStalled = stalledMs > 0;

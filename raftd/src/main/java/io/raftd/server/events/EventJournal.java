@@ -225,7 +225,7 @@ public final class EventJournal implements Consumer<Event> {
             append(event);
             String complaint = journal.complaint();
             if (failing || !complaint.isEmpty()) {
-                log.warn("writing the event journal again; {}", complaint);
+                log.warn("the event journal is writable again; {}", complaint);
             }
             failing = false;
         } catch (IOException e) {

@@ -53,7 +53,7 @@ public final class EventLog implements Consumer<Event> {
                                         : "handing leadership over");
             case Event.LeadershipTransferFailed e ->
                 line.addKeyValue("target", e.target())
-                        .log("leadership transfer failed; this node still leads");
+                        .log("leadership transfer failed; this node is still the leader");
             case Event.LogTruncated e ->
                 line.addKeyValue("from", e.from())
                         .addKeyValue("to", e.to())
@@ -73,7 +73,7 @@ public final class EventLog implements Consumer<Event> {
                                 "raftctl doctor"));
             case Event.Rebuilt e ->
                 line.addKeyValue("index", e.index())
-                        .log("the log is rebuilt: this node votes again");
+                        .log("the log has been rebuilt, and this node can vote again");
             case Event.AutopilotActed e ->
                 line.log(
                         "the autopilot {}: {}",

@@ -39,7 +39,7 @@ public final class FileWarnings implements LostFiles.Listener {
                         "check the disk, and " + keepAway);
             case STUCK, NEEDS_COMPACTION -> warn(lost.text(), "the next start would fail", doctor);
             case DIRECTORY, MOVED, DENIED ->
-                warn(lost.text(), "this node no longer takes part in its cluster", doctor);
+                warn(lost.text(), "this node is no longer taking part in its cluster", doctor);
         }
     }
 

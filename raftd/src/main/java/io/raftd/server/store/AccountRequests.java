@@ -191,7 +191,7 @@ public record AccountRequests(StoreCalls calls, Passwords passwords, LocalStore 
         byte[] key = wire.getEnabled() ? Tokens.newKey() : Accounts.NO_KEY;
         Accounts accounts = new Accounts(0, 0, wire.getEnabled(), key, users, roles);
         if (accounts.encoded().length > Accounts.MAX_BYTES) {
-            throw new IllegalArgumentException("the users and roles have "
+            throw new IllegalArgumentException("the users and roles are too large: "
                     + Phrases.size(accounts.encoded().length) + "; the limit is "
                     + Phrases.size(Accounts.MAX_BYTES));
         }

@@ -179,7 +179,8 @@ public record MvccRequests(
                 new Confined(prefix, limitedUser(arrival, request), List.of(id), revoke),
                 0,
                 result -> ifEmpty && isDeclined(result, Declined.Cause.OUTSIDE_PREFIX)
-                        ? ClientResponse.failed(ErrorCode.COMPARE_FAILED, "the lease has keys")
+                        ? ClientResponse.failed(
+                                ErrorCode.COMPARE_FAILED, "the lease still has keys attached")
                         : ClientResponse.written(result));
     }
 
@@ -231,7 +232,7 @@ public record MvccRequests(
         }
         StoreReader store = services.store().reader();
         if ((op.hasEnable() || op.hasWatch()) && !store.keepsHistory()) {
-            arrival.answer(ClientResponse.failed(ErrorCode.BUSY, "this node keeps no history yet"));
+            arrival.answer(ClientResponse.failed(ErrorCode.BUSY, "this node has no history yet"));
             return;
         }
         switch (op.getKindCase()) {

@@ -156,7 +156,7 @@ public final class RestoreRequests {
             ByteString key = batch.getKeys(i);
             int length = batch.getValueBytes(i);
             if (length < 0 || length > body.length - at) {
-                throw new IllegalArgumentException("the values are cut off");
+                throw new IllegalArgumentException("the values in the batch are truncated");
             }
             pairs.add(new RestoreStep.Pair(
                     key.toByteArray(),
@@ -165,7 +165,7 @@ public final class RestoreRequests {
             at += length;
         }
         if (at < body.length) {
-            throw new IllegalArgumentException("extra bytes follow the values");
+            throw new IllegalArgumentException("unexpected bytes after the values in the batch");
         }
         return pairs;
     }

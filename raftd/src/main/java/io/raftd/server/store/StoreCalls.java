@@ -95,7 +95,7 @@ public record StoreCalls(
         if (write instanceof MvccCommand && encoded.length > maxBytes + TRANSACTION_OVERHEAD) {
             arrival.answer(ClientResponse.failed(
                     ErrorCode.TOO_LARGE,
-                    "the transaction is larger than " + Phrases.size(maxBytes)));
+                    "the transaction exceeds the limit of " + Phrases.size(maxBytes)));
             return;
         }
 

@@ -37,7 +37,7 @@ public record Defect(
 
     private static final Step GOOD_COPY = Step.note("or restore the file from a good copy");
     private static final Step NO_COPY =
-            Step.note("never restore an older copy: it lacks acknowledged writes");
+            Step.note("never restore an older copy: it is missing acknowledged writes");
 
     /**
      * The advice for a node that must be replaced. The operator should move the directory rather

@@ -115,7 +115,8 @@ public final class SpaceReservations {
                 && !leave(
                         files.freeBytes(folder) - bytes.remaining(),
                         Math.min(marginBytes, position + bytes.remaining()))) {
-            throw new NoSpaceException(file, new IOException("the log needs the remaining space"));
+            throw new NoSpaceException(
+                    file, new IOException("the remaining disk space is reserved for the log"));
         }
         files.write(file, position, bytes);
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogRecovery implements LogVisitor {
     public static final Defect NO_SEGMENT =
-            Defect.damage(DirectoryLayout.LOG, 0, "the log has no segment");
+            Defect.damage(DirectoryLayout.LOG, 0, "the log has no segment files");
     private static final int COPY_BYTES = 256 << 10;
 
     private final FailStopFiles disk;
@@ -70,7 +70,7 @@ public final class LogRecovery implements LogVisitor {
             throw NO_SEGMENT.failure();
         }
         if (recovery.hasLostGenesis()) {
-            String reason = "the log has no entry, not even the first entry of its cluster";
+            String reason = "the log is empty: even the cluster's first entry is missing";
             throw Defect.damage(recovery.newest().file(), 0, reason).failure();
         }
         return recovery;
@@ -100,7 +100,7 @@ public final class LogRecovery implements LogVisitor {
         long last = newest().nextIndex() - 1;
         return last < snapshot.index()
                 ? "ends with index " + last + ", before snapshot " + place(snapshot)
-                : "has term " + termAtSnapshot + " at snapshot " + place(snapshot);
+                : "has the conflicting term " + termAtSnapshot + " at snapshot " + place(snapshot);
     }
 
     private static String place(SnapshotPoint point) {
@@ -122,9 +122,10 @@ public final class LogRecovery implements LogVisitor {
         if (hint.index() <= covered || committed == hint.index() && obsolete() == null) {
             return null;
         }
-        return "ends with index " + (newest().nextIndex() - 1) + " and lacks the committed entry "
+        return "ends with index " + (newest().nextIndex() - 1)
+                + " and is missing the committed entry "
                 + place(hint.index(), hint.term())
-                + ": the log is an older copy, or the disk has lost its end";
+                + ": the log is an older copy, or its end was lost from the disk";
     }
 
     /** Returns the newest stored configuration, or null if there is none. */

@@ -176,15 +176,15 @@ public final class LogScan {
             return null;
         }
         return first > expected.index()
-                ? "begins with index " + first + ", but indexes from " + expected.index()
-                        + " on are missing before it"
-                : "begins with index " + first + ", but the files before it reach index "
+                ? "begins with index " + first + ", but the preceding entries from index "
+                        + expected.index() + " onwards are missing"
+                : "begins with index " + first + ", but overlaps earlier files that end at index "
                         + (expected.index() - 1);
     }
 
     private @Nullable String misplaced(SegmentHeader header, String file) {
         if (!header.file().equals(file)) {
-            return "the header belongs to " + header.file();
+            return "the header belongs to a different file, " + header.file();
         }
         if (expected != null
                 && header.cluster().equals(cluster)
@@ -237,7 +237,7 @@ public final class LogScan {
      * Describes the rest of a segment whose successor begins here, or returns null if it is empty.
      */
     private static @Nullable Defect overlap(String file, SegmentScanner scanner) {
-        String reason = "the next segment replaces this one from index " + scanner.index() + " on";
+        String reason = "the next segment replaces this one, starting at index " + scanner.index();
         return scanner.rest().zeros()
                 ? null
                 : new Defect(Kind.LEFTOVER, file, scanner.position(), reason);
@@ -266,7 +266,9 @@ public final class LogScan {
         if (rest.zeros()) {
             return null;
         }
-        String cause = scanner.defect() == null ? "zeros followed by data" : scanner.defect();
+        String cause = scanner.defect() == null
+                ? "unexpected data after a run of zeros"
+                : scanner.defect();
         String text = "index " + scanner.index() + ": " + cause;
         if (newest && rest.markOffset() == 0) {
             return new Defect(Kind.TORN, file, scanner.position(), "torn write from " + text);

@@ -65,7 +65,7 @@ public record SegmentHeader(
     /** Returns why {@code b} is not a valid header, or null if it is valid. */
     public static @Nullable String defect(byte[] b) {
         if (b.length < BYTES) {
-            return "segment header of " + BYTES + " bytes is cut off after " + b.length;
+            return "segment header of " + BYTES + " bytes is truncated after " + b.length;
         }
         ByteBuffer in = ByteBuffer.wrap(b);
         if (in.getLong(0) != MAGIC) {
@@ -81,7 +81,7 @@ public record SegmentHeader(
                     actual);
         }
         if (in.getInt(8) != VERSION) {
-            return "segment format " + in.getInt(8) + " is not known to this version of raftd";
+            return "segment format " + in.getInt(8) + " is not supported by this release of raftd";
         }
         return null;
     }

@@ -47,7 +47,8 @@ public final class SegmentReader {
             }
         }
         if (entries.isEmpty() || entries.getFirst().index() != from) {
-            throw Defect.damage(file, 0, "does not hold index " + from).failure();
+            throw Defect.damage(file, 0, "does not contain the expected index " + from)
+                    .failure();
         }
         return entries;
     }

@@ -395,7 +395,7 @@ public final class SegmentedLog {
         long last = active().nextIndex() - 1;
         if (from < first || from > last) {
             throw new IllegalArgumentException(
-                    "index " + from + " is not within " + first + " to " + last);
+                    "index " + from + " is outside the log's range " + first + " to " + last);
         }
         List<Entry> entries = new ArrayList<>();
         int space = maxBytes;

@@ -159,7 +159,7 @@ public record LogRebuild(
                 : List.of(Defect.damage(
                         DirectoryLayout.LOG,
                         0,
-                        "ends with index " + lastIndex + " and lacks the committed entry "
+                        "ends with index " + lastIndex + " and is missing the committed entry "
                                 + committed));
     }
 
@@ -190,7 +190,7 @@ public record LogRebuild(
             BiPredicate<UUID, String> worksWithout) {
         ReplicaId self = new ReplicaId(identity.node(), identity.disk());
         if (identity.cluster() == null) {
-            return Advice.of("the node belongs to no cluster, and has no log to rebuild");
+            return Advice.of("the node does not belong to a cluster, so it has no log to rebuild");
         }
         if (identity.removed()) {
             return new Advice(self + " was removed from its cluster", Defect.REJOIN);

@@ -72,7 +72,7 @@ public record OfflineReplica(
         if (identity.cluster() == null) {
             throw new StorageFailure(
                     StorageFailure.Kind.FOREIGN,
-                    Identity.FILE + ": node " + identity.node() + " belongs to no cluster");
+                    Identity.FILE + ": node " + identity.node() + " does not belong to a cluster");
         }
         Snapshot newest = null;
         for (StoredSnapshot stored : inspected.snapshots()) {

@@ -83,8 +83,14 @@ final class PartFiles {
     long stage(Snapshot snapshot, long offset, byte[] bytes) throws IOException {
         long here = staged(snapshot);
         if (offset < 0 || offset > here || bytes.length > snapshot.bytes() - offset) {
-            throw new IOException("bytes %d to %d of %s, of which %d of %d are here"
-                    .formatted(offset, offset + bytes.length, snapshot, here, snapshot.bytes()));
+            throw new IOException(
+                    "unexpected chunk: bytes %d to %d of %s, with %d of %d bytes received"
+                            .formatted(
+                                    offset,
+                                    offset + bytes.length,
+                                    snapshot,
+                                    here,
+                                    snapshot.bytes()));
         }
         String part = part(snapshot);
         for (String other : parts()) {
@@ -116,7 +122,7 @@ final class PartFiles {
         files.create(part);
         if (!reservations.admits(files, DirectoryLayout.SNAPSHOTS, bytes)) {
             throw new NoSpaceException(
-                    part, new IOException("the snapshot needs over " + Phrases.size(bytes)));
+                    part, new IOException("the snapshot needs more than " + Phrases.size(bytes)));
         }
     }
 

@@ -102,7 +102,8 @@ public record SnapshotHeader(UUID cluster, SnapshotPoint point) {
     static @Nullable String defect(byte[] fixed) {
         int length = ByteBuffer.wrap(fixed).getInt(LENGTH_AT);
         return length < FIXED || length > MAX_BYTES
-                ? "header length " + length + " is not within " + FIXED + " to " + MAX_BYTES
+                ? "header length " + length + " is outside the valid range " + FIXED + " to "
+                        + MAX_BYTES
                 : null;
     }
 
@@ -120,8 +121,8 @@ public record SnapshotHeader(UUID cluster, SnapshotPoint point) {
                     "wrong header checksum: stored %08x, computed %08x".formatted(stored, actual));
         }
         if (b.getInt(8) != VERSION) {
-            throw new IllegalArgumentException(
-                    "snapshot format " + b.getInt(8) + " is not known to this version of raftd");
+            throw new IllegalArgumentException("snapshot format " + b.getInt(8)
+                    + " is not supported by this release of raftd");
         }
         Configuration configuration =
                 ConfigurationCodec.decode(Arrays.copyOfRange(bytes, FIXED, bytes.length));

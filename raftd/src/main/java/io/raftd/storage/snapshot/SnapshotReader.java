@@ -115,7 +115,7 @@ public final class SnapshotReader {
     public <T> T parse(Parser<T> parser) throws IOException {
         T parsed = parsePart(parser);
         if (hasMore()) {
-            throw new DamagedSnapshotException(offset, "extra bytes follow the state");
+            throw new DamagedSnapshotException(offset, "unexpected bytes after the state");
         }
         return parsed;
     }
@@ -208,7 +208,8 @@ public final class SnapshotReader {
             return;
         }
         if (length < 0 || length > SnapshotWriter.BLOCK) {
-            throw damage("block length " + length + " is not within 1 to " + SnapshotWriter.BLOCK);
+            throw damage("block length " + length + " is outside the valid range 1 to "
+                    + SnapshotWriter.BLOCK);
         }
         int bytes = SnapshotWriter.BLOCK_HEADER + length;
         n += fill(block, n, bytes - n);
@@ -264,7 +265,7 @@ public final class SnapshotReader {
                 && rest.length > 0
                 && !Arrays.equals(rest, SectorPadding.append(sha, position))) {
             offset = position;
-            throw damage("extra bytes follow the end");
+            throw damage("unexpected bytes after the end of the snapshot");
         }
         position += rest.length;
     }
@@ -276,7 +277,7 @@ public final class SnapshotReader {
     }
 
     private DamagedSnapshotException cutOff(String what, int after) {
-        return damage(what + " is cut off after " + after);
+        return damage(what + " is truncated after " + after);
     }
 
     private DamagedSnapshotException damage(String reason) {

@@ -112,7 +112,7 @@ public final class SnapshotScan {
     }
 
     public static Defect leftover(String file) {
-        return new Defect(Kind.LEFTOVER, file, 0, "a snapshot that was not finished");
+        return new Defect(Kind.LEFTOVER, file, 0, "an incomplete snapshot");
     }
 
     public StoredSnapshot read(String file) {
@@ -139,7 +139,8 @@ public final class SnapshotScan {
         }
         return header.file().equals(file)
                 ? null
-                : Defect.damage(file, 0, "the header belongs to " + header.file());
+                : Defect.damage(
+                        file, 0, "the header belongs to a different file, " + header.file());
     }
 
     /** Loads a previously verified snapshot into a new state machine. */

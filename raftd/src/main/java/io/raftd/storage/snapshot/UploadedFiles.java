@@ -46,8 +46,8 @@ final class UploadedFiles {
         if (offset == 0
                 && !reservations.leavesReserve(
                         files, DirectoryLayout.SNAPSHOTS, snapshot.bytes())) {
-            throw new IOException(
-                    "its " + Phrases.size(snapshot.bytes()) + " would use up the disk's reserve");
+            throw new IOException("storing its " + Phrases.size(snapshot.bytes())
+                    + " would use up the disk's reserved space");
         }
         if (offset + bytes.length == snapshot.bytes()) {
             String part = PartFiles.part(snapshot);

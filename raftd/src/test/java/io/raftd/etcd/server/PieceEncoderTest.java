@@ -123,7 +123,7 @@ class PieceEncoderTest {
                 RangeResponse.KVS_FIELD_NUMBER,
                 Collections.nCopies(2048, megabyte));
         assertThatThrownBy(() -> encode(new GrpcEncoder(huge, this::take)))
-                .hasMessageContaining("gRPC allows 2 GiB");
+                .hasMessageContaining("gRPC allows at most 2 GiB");
         assertThat(pieces).isEmpty();
     }
 }
