@@ -192,7 +192,7 @@ class StartupCheckTest {
     void warnsIfBootstrapListsAnotherPort() throws IOException {
         assertThat(run("--id=n1", "--bootstrap=n1=127.0.0.1:1")).isEqualTo(ExitCode.STOPPED);
         assertThat(err.toString(UTF_8))
-                .startsWith("raftd: warning: --bootstrap lists n1 at 127.0.0.1:1, but it listens");
+                .startsWith("raftd: warning: --bootstrap lists n1 at 127.0.0.1:1, but the node");
         err.reset();
         createMemberDirectory("n1");
         assertThat(run("--id=n1", "--bootstrap=n1=127.0.0.1:1")).isEqualTo(ExitCode.STOPPED);

@@ -28,8 +28,8 @@ final class MemberUpdateCommand extends Verb {
                 Change the address of a member
                 The command connects to the new address first, and fails if a different node answers
                 there. If nothing answers at the new address, the command still makes the change,
-                provided that the other voters form a quorum without this member. But if the member
-                runs and advertises that address, the change needs --force.
+                provided that the other voters form a quorum without this member. However, if the
+                member is running and already advertises the new address, you need --force.
                 If all members have moved, they cannot find each other, so there is no leader. In
                 that case, start all members, pass their new addresses with -e, and run this command
                 once for each member. The first update sends the new addresses to all members, so

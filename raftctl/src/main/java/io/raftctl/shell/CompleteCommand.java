@@ -35,8 +35,8 @@ public final class CompleteCommand extends Verb {
     private static final Pattern PRINTABLE = Pattern.compile("[!-~]+");
 
     private final Value<String> kind = syntax.text("KIND", """
-            which ids to print: 'members', 'voters' or 'learners' asks the cluster, 'nodes' lists
-            the playground's nodes, and 'contexts' the contexts
+            which ids to print: 'members', 'voters' or 'learners' of the cluster, 'nodes' of the
+            playground, or 'contexts'
             """).orElse("");
     private final Value<Duration> budget = syntax.duration(
                     "--within DURATION", "time limit (default 3s); --timeout has no effect")

@@ -185,6 +185,6 @@ class OwnedByAScriptIT extends ScriptedNode {
         String elsewhere = "127.0.0.1:" + FreePorts.one();
         assertThat(succeed(start.replace("n1=" + address, "n1=" + elsewhere) + " --autopilot")
                         .err())
-                .contains("lists n1 at " + elsewhere + ", not at " + address + ", so it can only");
+                .contains("lists n1 at " + elsewhere + ", not at " + address + ", so this node");
     }
 }

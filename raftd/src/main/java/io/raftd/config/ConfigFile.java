@@ -183,7 +183,7 @@ public final class ConfigFile {
         if (line.startsWith("[")) {
             throw new InvalidInputException(
                     "unknown table " + line,
-                    "remove this line, and name each key after its option in raftd --help");
+                    "remove this line, and use the option names from raftd --help as keys");
         }
         Matcher dotted = ASSIGNMENT.matcher(line);
         String typed = value.content() == null && dotted.matches() ? dotted.group(1) : key;

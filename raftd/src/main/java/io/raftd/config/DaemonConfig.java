@@ -103,7 +103,8 @@ public record DaemonConfig(
                             .toList(),
                     autopilot,
                     Advice.of(
-                            "--bootstrap " + mismatch + ", so it can only join an existing cluster",
+                            "--bootstrap " + mismatch + ", so this node can only join an existing"
+                                    + " cluster",
                             "for a new cluster, put " + self
                                     + " in every node's --bootstrap list"));
         }
@@ -272,7 +273,7 @@ public record DaemonConfig(
                 ? seeds.onlyJoins
                 : Advice.of(
                         "--bootstrap lists " + id() + " at " + address(false)
-                                + ", but it listens on " + listen(),
+                                + ", but the node listens on " + listen(),
                         "correct one of the two addresses, unless the port is forwarded");
     }
 

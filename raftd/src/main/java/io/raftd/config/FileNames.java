@@ -91,7 +91,8 @@ final class FileNames {
             throw new InvalidInputException(
                     data + " has no data, but " + mistaken
                             + " does: older releases used that name if the locale was not UTF-8",
-                    "move that directory to " + data + ", or rename it if it is another node's");
+                    "move the old directory to " + data + ", or rename it if it belongs to another"
+                            + " node");
         }
         return data;
     }

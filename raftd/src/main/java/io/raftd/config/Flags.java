@@ -247,7 +247,7 @@ public final class Flags {
             spec.addOption(OptionSpec.builder(PID)
                     .paramLabel("PID")
                     .type(String.class)
-                    .description("Reload the node that runs as this process, such as systemd's"
+                    .description("Reload the node with this process id, such as systemd's"
                             + " $MAINPID.")
                     .build());
         }

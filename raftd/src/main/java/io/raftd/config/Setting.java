@@ -29,26 +29,26 @@ public enum Setting {
     BOOTSTRAP(
             "ID=HOST:PORT,...",
             null,
-            "The nodes of a new cluster. Give all of them the same list. The cluster"
-                    + " forms once they are all up. You can keep this setting afterwards: if a"
-                    + " listed node is already in a cluster, an empty node waits to be added to"
-                    + " it."),
+            "The nodes of a new cluster. Give all of them the same list. The cluster forms once"
+                    + " they are all up. You can keep this setting afterwards: if a listed node is"
+                    + " already in a cluster, a node without data waits to be added to that"
+                    + " cluster."),
     JOIN(
             "HOST:PORT,...",
             null,
-            "Join an existing cluster, which has nodes at these addresses. An empty"
-                    + " node waits until `raftctl member add` or the autopilot adds it."),
+            "Join an existing cluster through the nodes at these addresses. A node without data"
+                    + " waits until `raftctl member add` or the autopilot adds it."),
     JOIN_ONLY(
             null,
             null,
-            "Never create a cluster, and use the addresses in --bootstrap only to join one."
-                    + " A node that starts with its stored settings always has this option."),
+            "Never create a cluster, and use the addresses in --bootstrap only to join one. This"
+                    + " option is always on when a node starts from its stored settings."),
     AUTOPILOT(
             null,
             null,
             "Let the cluster add this node automatically, and repair it after a lost disk, a"
-                    + " damaged log or a change of address. The leader needs this setting too."
-                    + " With it, --bootstrap need not list this node."),
+                    + " damaged log or a change of address. The leader needs this setting too. With"
+                    + " --autopilot, --bootstrap need not list this node."),
     TLS(
             "DIR",
             null,
@@ -72,12 +72,13 @@ public enum Setting {
     PEER_CACERT(
             "FILE",
             null,
-            "Trust the certificate authorities in FILE for other nodes, and those of --cacert"
-                    + " only for clients."),
+            "Verify other nodes against the certificate authorities in FILE. --cacert then applies"
+                    + " only to clients."),
     PEER_CERT(
             "FILE",
             null,
-            "Present the certificate in FILE to other nodes, and that of --cert only to clients."),
+            "Present the certificate in FILE to other nodes. --cert is then presented only to"
+                    + " clients."),
     PEER_KEY("FILE", null, "The private key of --peer-cert."),
     LOCAL_TLS(
             "DIR",
@@ -93,30 +94,31 @@ public enum Setting {
     CLIENT_CERTS(
             "MODE",
             "required",
-            "Whether clients need a certificate: required or optional. A client without"
-                    + " one needs a password. Until you run 'raftctl auth enable', it is refused,"
-                    + " except by a node on a loopback address or with --insecure."),
+            "Whether clients need a certificate: required or optional. With optional, a client that"
+                    + " has no certificate needs a password. Until you run 'raftctl auth enable',"
+                    + " the node refuses such clients, unless it listens on a loopback address or"
+                    + " runs with --insecure."),
     TOKEN_TTL(
             "DURATION",
             "0",
             "0",
             "8760h",
-            "How long an etcd client can start new calls after its login. 0 means until the"
+            "How long an etcd client's login token is valid for new calls. 0 means until the"
                     + " password changes. Unlike in etcd, calls do not extend this time, so set it"
                     + " only if all clients log in again automatically."),
     ACCEPT_PLAIN(
             null,
             null,
-            "Also accept connections without TLS. Without a login they have full"
-                    + " access, so use this setting only while you move a running cluster to"
-                    + " TLS."),
+            "Also accept connections without TLS. Unless authentication is on, these connections"
+                    + " have full access, so use this setting only while you move a running cluster"
+                    + " to TLS."),
     INSECURE(
             null,
             null,
             "Allow the node to run without TLS on a non-loopback address, or on a data directory"
-                    + " that has had TLS. Its connections are then not encrypted. With"
-                    + " --client-certs optional, give full access to clients without a"
-                    + " certificate while authentication is off."),
+                    + " that was used with TLS before. Connections are then not encrypted. With"
+                    + " --client-certs optional, this option also gives clients without a"
+                    + " certificate full access while authentication is off."),
     ELECTION_TIMEOUT(
             "DURATION",
             "1s",
@@ -135,8 +137,9 @@ public enum Setting {
             "50",
             "0",
             "100",
-            "A leader hands over to a voter of higher priority that has kept up for ten seconds. A"
-                    + " node of priority 0 becomes leader only if no other can. The node reloads"
+            "This node's priority for leadership. The leader transfers leadership to a voter with a"
+                    + " higher priority once that voter has been up to date for ten seconds. A node"
+                    + " with priority 0 becomes leader only if no other node can. The node reloads"
                     + " this setting on SIGHUP."),
     ZONE(
             "NAME",
@@ -183,8 +186,8 @@ public enum Setting {
             "128",
             "128",
             "4096",
-            "How many conditions a transaction may have, and how many operations in"
-                    + " each branch. Give all nodes the same value."),
+            "The maximum number of conditions in a transaction, and of operations in each of its"
+                    + " branches. Give all nodes the same value."),
     MAX_STATE(
             "SIZE",
             null,
@@ -201,7 +204,7 @@ public enum Setting {
             "720h",
             "How long to keep changes for watches and for reads at an old revision, if there is"
                     + " enough space. The history may use a quarter of the spare disk space, up to"
-                    + " 8 GiB. The leader's value applies."),
+                    + " 8 GiB. The leader's value applies to the whole cluster."),
     ETCD(null, "true", "Serve etcd's v3 API on the node's port. The value false turns it off."),
     METRICS_LISTEN(
             "HOST:PORT",

@@ -96,7 +96,7 @@ final class SnapshotStream implements RpcListener {
                     RpcCode.DATA_LOSS,
                     Advice.join(
                             "raftd: this node's snapshot is damaged",
-                            "save one from another node")));
+                            "save a snapshot from another node")));
         }
     }
 

@@ -47,8 +47,8 @@ public final class OutputPaths {
                     case PIPE -> setting == Setting.LOG_FILE ? null : "is a named pipe";
                     case OTHER -> "is not a regular file";
                     case CLOSED ->
-                        "is not open for writing; raftd start keeps only the descriptors that"
-                                + " appear in its arguments";
+                        "is not open for writing; raftd start passes on only the file descriptors"
+                                + " that appear in its arguments";
                     case ABSENT, REGULAR ->
                         setting != Setting.LOG_FILE && linksToOtherText(path)
                                 ? "is a link to a file whose content would be overwritten"

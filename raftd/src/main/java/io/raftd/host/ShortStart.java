@@ -65,7 +65,8 @@ public final class ShortStart {
                     + (config == null ? "" : " and " + config)));
             if (!last.variables().containsKey(JavaOptions.VARIABLE)) {
                 System.err.println(
-                        "raftd: warning: 2.0.0 did not store the node's Java options or --config");
+                        "raftd: warning: release 2.0.0 did not store the node's Java options or"
+                                + " --config");
             }
             return script;
         } catch (IOException e) {

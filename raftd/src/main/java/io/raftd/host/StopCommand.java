@@ -137,8 +137,8 @@ public final class StopCommand {
         return isNode
                 ? failure(
                         problem,
-                        "read its messages; if it is rewriting lost files,"
-                                + " run this command again",
+                        "read the node's messages; if it is rewriting lost files, run this command"
+                                + " again",
                         "otherwise: kill -KILL " + process.pid())
                 : failure(
                         problem + ", but is not a raftd process",

@@ -31,7 +31,7 @@ public final class TlsMarker {
                 && Files.exists(config.data().resolve(Identity.FILE))) {
             throw ExitException.usage(
                     config.data()
-                            + " has run with TLS, and its keys would be unprotected without it",
+                            + " has run with TLS, and its data would be unprotected without TLS",
                     "add --tls DIR",
                     "to run without TLS, add --insecure");
         }

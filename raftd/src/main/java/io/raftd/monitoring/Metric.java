@@ -29,7 +29,7 @@ enum Metric {
     RAFTD_DISK_ROOM_BYTES("The free space plus the space that the node's own files use."),
     RAFTD_LOG_BYTES("The size of the log on disk."),
     RAFTD_ARCHIVE_BYTES("The size of the older snapshots and log segments that are retained."),
-    RAFTD_ARCHIVE_REACH_SECONDS("How far into the past a backup from this node can be taken."),
+    RAFTD_ARCHIVE_REACH_SECONDS("How far back in time a backup from this node can go."),
     RAFTD_ARCHIVE_LACKS_ROOM("1 if the archive is too small for --keep-log, otherwise 0."),
     RAFTD_STATE_BYTES("The memory that the replicated state uses."),
     RAFTD_STATE_LIMIT_BYTES("The memory that the replicated state may use."),
@@ -37,7 +37,8 @@ enum Metric {
     RAFTD_STATE_DIGEST_INDEX("The index at which raftd_state_digest was computed."),
     RAFTD_APPLIED_DIGEST("A hash of the replicated state at raftd_applied_index, or 0."),
     RAFTD_CHECKPOINT_DIGEST("A hash of the replicated state at raftd_checkpoint_index."),
-    RAFTD_CHECKPOINT_INDEX("A recent index that stays the same on all busy nodes for minutes."),
+    RAFTD_CHECKPOINT_INDEX("A recent index for comparing nodes. It stays the same for minutes, even"
+            + " under load."),
     RAFTD_KEYS("The number of keys."),
     RAFTD_LEASES("The number of leases."),
     RAFTD_LEASES_EXPIRED_TOTAL("The number of leases that have expired."),

@@ -275,8 +275,8 @@ final class Bootstrap {
                             + " already has members at all --bootstrap addresses, and reports"
                             + " them missing",
                     "restart these nodes with --join " + caller,
-                    "to create a new cluster, remove those members from the old one or stop it,"
-                            + " then restart these nodes");
+                    "to create a new cluster, remove those members from the old one or stop that"
+                            + " cluster, then restart these nodes");
         }
         List<String> silent = list.isEmpty() ? transport.silentSeeds() : List.of();
         return silent.isEmpty()

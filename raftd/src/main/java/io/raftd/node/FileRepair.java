@@ -225,7 +225,7 @@ final class FileRepair {
             return "the disk is full";
         }
         if (futile) {
-            return "new files are lost too, so check the disk";
+            return "the rewritten files were lost too, so check the disk";
         }
         return snapshotsFail() ? snapshots.problem() : null;
     }

@@ -367,7 +367,7 @@ final class PendingRequests {
         String successor = t.target == null ? "the successor" : t.target.node();
         if (raft.mayYetTransferLeadership()) {
             String late = successor + " has not taken over from " + leader.node()
-                    + " in time, but still may";
+                    + " in time, but may still do so";
             t.reply.refused(new Refusal(Reason.UNKNOWN, late));
         } else if (leads) {
             t.reply.refused(new Refusal(

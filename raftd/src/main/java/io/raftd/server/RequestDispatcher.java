@@ -289,7 +289,8 @@ public final class RequestDispatcher {
             case REVISION -> new Command.Expect.Revision(wire.getRevision());
             case ABSENT -> new Command.Expect.Absent();
             case EXPECT_NOT_SET ->
-                throw new IllegalArgumentException("a compare-and-set needs an expectation");
+                throw new IllegalArgumentException("a compare-and-set needs a condition: a value, a"
+                        + " revision, or that the key is absent");
         };
         return new Command.CompareAndSet(wire.getKey().toByteArray(), expect, body);
     }

@@ -195,7 +195,7 @@ final class DirectoryRecovery {
             throw Defect.damage(
                             Identity.FILE,
                             0,
-                            "has no cluster id, although this node has taken part in one")
+                            "has no cluster id, although this node has been part of a cluster")
                     .failure();
         }
         hint.forget();

@@ -79,7 +79,8 @@ public record Identity(
                     "marked as rebuilding, but not a member of a cluster");
         }
         if (parent != null && cluster == null) {
-            throw new IllegalArgumentException("has a parent, but has no cluster id");
+            throw new IllegalArgumentException("marked as restored from another cluster, but has no"
+                    + " cluster id of its own");
         }
     }
 

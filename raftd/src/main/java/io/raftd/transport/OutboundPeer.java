@@ -173,7 +173,8 @@ final class OutboundPeer extends SimpleChannelInboundHandler<Frame> implements D
             open(requireNonNull(address));
         } else {
             link.rejected(
-                    "it does not use TLS; start it with --tls, or this node with --accept-plain");
+                    "it does not use TLS; start it with --tls, or start this node with"
+                            + " --accept-plain");
         }
     }
 

@@ -109,7 +109,7 @@ class FormatTest {
         assertThat(Identity.decode(restored.retired().encode()))
                 .isEqualTo(new Identity(1, "n1", DISK, CLUSTER, true, false, parent));
         assertThatThrownBy(() -> new Identity(1, "n1", DISK, null, false, false, parent))
-                .hasMessage("has a parent, but has no cluster id");
+                .hasMessageContaining("has no cluster id of its own");
     }
 
     @Test

@@ -15,7 +15,7 @@ final class LeaderShowCommand extends Verb {
     LeaderShowCommand() {
         super(Effect.READS_CLUSTER, """
                 Print the leader
-                Prints the leader's id after a quorum has confirmed that this node still leads. The
+                Prints the leader's id after a quorum has confirmed that it is still the leader. The
                 exit code is 4 if there is no leader.
                 $ raftctl leader show
                 $ raftctl leader show -o json

@@ -12,8 +12,8 @@ final class LeaderStepDownCommand extends Verb {
     LeaderStepDownCommand() {
         super(Effect.ADJUSTS_CLUSTER, """
                 Transfer leadership to the best follower
-                That is the up-to-date follower with the highest --leader-priority, or else the one
-                with the most entries. Prints the id of the new leader.
+                Chooses the up-to-date follower with the highest --leader-priority. If none is up to
+                date, chooses the follower with the most entries. Prints the id of the new leader.
                 $ raftctl leader step-down
                 $ raftctl leader step-down --dry-run
                 """);

@@ -65,18 +65,18 @@ public final class RestartCommand extends Verb {
         super(Effect.CHANGES_CLUSTER, """
                 Restart or upgrade all nodes, one at a time
                 Runs CMD once for each member: learners first, then followers, and the leader last,
-                after it has handed over. In the arguments, {id}, {host} and {address} stand for the
-                node. CMD's output goes to standard error.
-                Before each node, every member must be up, and the cluster must be able to lose that
-                node. CMD has --timeout (default 1h) to end, and is left running after that. The
-                node then has --timeout (default 5m) to come back and catch up; by default, that
-                time starts again while it makes progress. The first failure stops the run, and
-                prints the command that continues it.
+                after it has transferred leadership. In the arguments, {id}, {host} and {address}
+                are replaced with the node's values. CMD's output goes to standard error.
+                A node is restarted only if every member is up and the cluster can tolerate losing
+                that node. raftctl waits up to 1h for CMD to finish, but does not kill it. It then
+                waits up to 5m for the node to come back and catch up, or longer while the node is
+                making progress. --timeout replaces both waits with a fixed limit. At the first
+                failure, raftctl stops and prints the command to continue the run.
 
                 Exit codes:
                   0   all nodes were restarted
                   6   refused; nothing changed
-                  11  stopped on the way
+                  11  stopped partway through
                 $ raftctl restart -- ssh {host} sudo systemctl restart raftd
                 $ raftctl restart -- raftd restart --data cluster/{id}
                 $ raftctl restart --dry-run -- docker restart raftd-{id}
@@ -98,8 +98,8 @@ public final class RestartCommand extends Verb {
             throw notForOneNode(words.get().getFirst());
         }
         if (typed.indexOf("--") != typed.size() - words.get().size() - 1) {
-            throw Failure.usage("cannot tell where the command begins")
-                    .withNext("write all options, then --, then the command");
+            throw Failure.usage("cannot tell where the command to run on each node begins")
+                    .withNext("write all of raftctl's options, then --, then the command");
         }
         CommandTemplate command = new CommandTemplate(words.get());
         if (!command.namesTheNode()) {
@@ -187,7 +187,7 @@ public final class RestartCommand extends Verb {
                                                 "start " + Phrases.and(down) + ", or add --skip "
                                                         + String.join(",", down),
                                                 down),
-                                        Step.of("to let the command start it:")
+                                        Step.of("to have your restart command start it:")
                                                 .command(continuation(run.nowMs())
                                                         .arguments())
                                                 .otherwise()));
@@ -275,7 +275,7 @@ public final class RestartCommand extends Verb {
                         Step.note("then on its host: systemctl restart raftd"),
                         Step.note("in the playground, kill and start it:")
                                 .command("playground", "kill", id),
-                        Step.note("for all nodes, put -- before the command:")
+                        Step.note("for all nodes, put -- before your restart command:")
                                 .command("restart", "--help"));
     }
 

@@ -90,7 +90,8 @@ final class RestartPlan {
                     skipped.contains(node.diskId()) || down.contains(node.diskId()) && isDown(node);
             if (!expected && lacksRelay(node)) {
                 return node.name() + " is up according to " + node.witness()
-                        + ", but this machine cannot reach it, and no member can relay: "
+                        + ", but this machine cannot reach it, and no member can relay the"
+                        + " connection: "
                         + node.error();
             }
             if (!expected && !node.isReachable()) {

@@ -17,7 +17,8 @@ public final class MemoryException extends CodedException {
         return new MemoryException(
                 ErrorCode.FAILED,
                 "the keys do not fit in raftctl's memory",
-                "give raftctl as much heap as a node, such as RAFTCTL_JAVA_OPTS=-Xmx2g");
+                "give raftctl as much heap as a node has, for example with"
+                        + " RAFTCTL_JAVA_OPTS=-Xmx2g");
     }
 
     static MemoryException noSpace(long neededBytes, MemoryLimits.Limit limit) {

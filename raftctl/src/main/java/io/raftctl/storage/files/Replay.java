@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * state may grow with the entries, so it checks that again for each page.
  */
 public final class Replay {
-    private static final String ANOTHER_NODE = "save from another node";
+    private static final String ANOTHER_NODE = "save the snapshot from another node";
 
     private final ArchiveSource source;
     private final UUID cluster;

@@ -128,7 +128,7 @@ public final class PastState {
         if (retained.getBasesCount() == 0) {
             return new Failure(
                             ErrorCode.NOT_FOUND, node + " has no snapshot to start the replay from")
-                    .withNext("save from another node");
+                    .withNext("save the snapshot from another node");
         }
         SnapshotInfo earliest = retained.getBases(0);
         long index = Math.max(1, earliest.getIndex());
@@ -136,7 +136,7 @@ public final class PastState {
                 .withDetails(List.of(node + " can recover data back to index " + index + " ("
                         + Text.clock(earliest.getWallTimeMs(), System.currentTimeMillis()) + ")"))
                 .withNext(
-                        "for that earliest point, use --before " + (index + 1),
+                        "to go back to that point, use --before " + (index + 1),
                         "or use an older backup; raftd's --keep-log sets how long nodes"
                                 + " retain their log");
     }

@@ -28,7 +28,7 @@ import java.util.List;
  * does so with a hung disk too, so only the bytes that it works through or sends count as progress.
  */
 public final class RemoteSnapshots {
-    public static final String ANOTHER_NODE = "save from another node with --node ID";
+    public static final String ANOTHER_NODE = "save the snapshot from another node with --node ID";
 
     private static final int PART_BYTES = 1 << 20;
 

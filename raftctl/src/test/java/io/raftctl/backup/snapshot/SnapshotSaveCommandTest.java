@@ -328,7 +328,7 @@ class SnapshotSaveCommandTest {
                         "the snapshot of n2 is damaged; trying n3",
                         "the snapshot of n1 is damaged\n  offset ",
                         "wrong block checksum",
-                        "next: save from another node with --node");
+                        "next: save the snapshot from another node with --node");
         Result foreign = saveOf(bytes -> Arrays.fill(bytes, (byte) 'x'));
         assertThat(foreign.exit()).isEqualTo(9);
         assertThat(foreign.err()).contains("not a snapshot");

@@ -149,7 +149,7 @@ public final class Discovery {
         if (clusters().size() > 1) {
             return Advice.of(
                     "the clusters " + Phrases.and(clusters()) + " both answer",
-                    "stop one, or list the addresses of only one");
+                    "stop one of them, or list the addresses of only one cluster");
         }
         return referrals.values().stream()
                 .filter(r -> !r.status().equals(Advice.NONE))

@@ -77,7 +77,8 @@ public final class ArchiveRequests {
             log.warn(Advice.join(
                     "old files are being deleted instead of archived, because the archive is on"
                             + " another file system",
-                    "put log, snapshots and archive on one file system, or set --keep-log 0"));
+                    "put the folders log, snapshots and archive on one file system, or set"
+                            + " --keep-log 0"));
         }
         if (now != null && now.lacksSpace() && (before == null || !before.lacksSpace())) {
             log.warn(Advice.join(

@@ -51,7 +51,7 @@ public record MvccRequests(
                     arrival,
                     Rejection.Cause.TOO_MANY_OPERATIONS,
                     "a transaction may have at most " + maxOperations
-                            + " conditions and as many operations");
+                            + " conditions, and the same number of operations in each branch");
             return;
         }
         byte[] duplicate = transaction.duplicateKey();
