@@ -67,14 +67,12 @@ public final class DashboardCommand extends Verb {
                 The first line says whether all is well and how many more voters can fail. Ten
                 views show the nodes, elections, network, log, events, speed, locks, keys, clients
                 and snapshots. Press ? to list the keyboard shortcuts, and q to quit.
-                In the Log view, / searches
-                the whole log. Seven keys change the cluster: T transfers leadership, S takes a
-                snapshot, I installs one, A adds a member, R removes one, X replaces one, and U
-                undoes a write. Before each change, the dashboard shows the expected effect and asks
-                for confirmation.
-                The key : opens a command line like that of raftctl shell, for any other command.
-                There, 'context NAME' switches to another cluster. B starts a command that saves a
-                backup.
+                In the Log view, press / to search the whole log. Seven keys change the cluster: T
+                transfers leadership, S takes a snapshot, I installs one, A adds a member, R removes
+                one, X replaces one, and U undoes a write. Before each change, the dashboard shows
+                the expected effect and asks for confirmation.
+                Press ':' to type any other command, as in raftctl shell. For example, 'context
+                NAME' switches to another cluster. Press B to save a backup.
 
                 A node counts as unreachable if it does not answer within --timeout (default 2s).
 

@@ -45,12 +45,13 @@ final class LogRebuildCommand extends Verb {
                 Drop a damaged log and fetch it again
                 Run this on a stopped node. It asks for confirmation.
                 The node keeps its identity, its vote and its intact snapshots.
-                The damaged files move to the folder damaged, where 'raftctl recover' can use them
+                The damaged files move to the folder 'damaged', where 'raftctl recover' can use them
                 until the node has caught up.
                 At its next start, the node fetches the log from the leader.
                 The node takes no part in elections until it has caught up.
                 Meanwhile the other voters must form a quorum, so rebuild one node at a time.
-                If the readable log lists too few voters, the nodes at the endpoints decide.
+                If the readable part of the log lists too few voters for that, raftctl asks the
+                nodes at the endpoints whether the cluster has a leader.
                 Exit code 6: nothing is damaged, the other voters are too few for a quorum, or the
                 nodes at the endpoints have no leader.
                 Exit code 9: the damage is not limited to the log; see 'raftctl member replace'.
@@ -153,7 +154,7 @@ final class LogRebuildCommand extends Verb {
                         List.of("the log of " + node + " may have the only copy of some writes"))
                 .withNext(
                         Step.of("start the other voters, and run this command again"),
-                        Step.note("if too many are lost for good:")
+                        Step.note("if too many voters are lost for good:")
                                 .command(
                                         "recover",
                                         "survey",

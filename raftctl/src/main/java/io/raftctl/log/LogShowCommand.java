@@ -89,17 +89,17 @@ sealed class LogShowCommand extends Verb permits LogTailCommand {
         this("""
                 List the entries of a log
                 The oldest entry comes first. The column WHAT says what each entry changes, and
-                LEADER who led its term. The first entry of a term says why the leader changed. On a
-                terminal, long writes are cut to fit. Runs of lease renewals take one line. -o wide
-                cuts and folds nothing, and adds the type and size of each entry, and whether it is
-                committed. A stopped node does not know that.
+                LEADER names the leader of its term. The first entry of a term says why the leader
+                changed. On a terminal, long writes are shortened to fit. Consecutive lease renewals
+                share one line. -o wide shows every entry in full, and adds its type, its size, and
+                whether it is committed (unknown for a stopped node).
                 The column BY names the caller: its user, the name in its certificate, or the
                 address from which it connected.
-                --from, --to and the searches also cover the entries that nodes keep because of
-                raftd's --keep-log. Unless you name a node, they come from whichever node still has
+                --from, --to and the filters also cover archived entries (see raftd's --keep-log).
+                Unless you name a node, raftctl reads those entries from any node that still has
                 them.
-                --since and --until go by the leader's clock. If that clock was changed, the list
-                has all entries that may be meant.
+                --since and --until use the leader's clock. If that clock was changed, the list
+                includes every entry that might be in the time range.
                 $ raftctl log show --last 10
                 $ raftctl log show --since 15m --prefix app/
                 $ raftctl log show --since 1d --type members,elections

@@ -21,7 +21,7 @@ final class LogVerifyCommand extends Verb {
     LogVerifyCommand() {
         super(Effect.READS_CLUSTER, """
                 Check every record of a log
-                Also checks the snapshots and the archive, as far as the node reaches back.
+                Also checks the node's snapshots, and the older entries in its archive.
                 A crash can leave the last write incomplete (torn). That does not count as
                 damage. raftd removes a torn write at its next start.
                 Exit code 9: a record or a snapshot is damaged.

@@ -23,7 +23,8 @@ public final class ChangeOptions {
                 """);
         dryRun = SharedOptions.dryRun(syntax);
         force = syntax.flag("--force", """
-                proceed even if the change would lose the quorum, or a new voter would weaken it
+                proceed even if the cluster would lose its quorum, or if a new voter would make it
+                less safe
                 """);
     }
 

@@ -124,7 +124,8 @@ public final class ChangeRequester implements Closeable {
                 throw new Failure(
                                 ErrorCode.REFUSED,
                                 "this command uses the certificate of " + member.name()
-                                        + ", which would be removed before the change is complete")
+                                        + ", but would remove that node before the change is"
+                                        + " complete")
                         .unchanged()
                         .withNext("run it on another node, or with an admin's certificate");
             }

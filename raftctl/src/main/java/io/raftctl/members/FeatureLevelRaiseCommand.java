@@ -21,9 +21,9 @@ final class FeatureLevelRaiseCommand extends Verb {
     FeatureLevelRaiseCommand() {
         super(Effect.CHANGES_CLUSTER, """
                 Raise the feature level, which cannot be undone
-                A release with new data formats uses them only after this command, so that you can
-                go back until then. Every member must support the level. %s
-                Run this when 'raftctl status' asks for it after an upgrade.
+                A new release does not use its new data formats until you run this command, so you
+                can still downgrade before then. Every member must support the level. %s Run this
+                when 'raftctl status' asks for it after an upgrade.
                 $ raftctl feature-level raise --dry-run
                 $ raftctl feature-level raise
                 """.formatted(FINAL));

@@ -36,8 +36,8 @@ final class MemberCanStopCommand extends Verb {
                 Check whether a node can be stopped
                 The exit code is 0 if the cluster keeps its quorum without the node, and 6 if it
                 does not. A voter counts towards that quorum only if it is up, keeps up with the
-                leader, and has a disk that works. Without the leader, the others must also reach
-                each other.
+                leader, and has a disk that works. If the node is the leader, the other voters must
+                also be able to reach each other.
                 $ raftctl member can-stop n2
                 $ raftctl member can-stop n2 && ssh db2 sudo reboot
                 """);

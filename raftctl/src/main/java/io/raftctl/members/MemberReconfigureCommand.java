@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** {@code raftctl member reconfigure} brings the cluster to the listed voters and learners. */
 final class MemberReconfigureCommand extends Verb {
     private final Value<String> voterList = syntax.text(
-                    "ID=ADDR,...", "all voters; a member or a waiting node needs only its ID")
+                    "ID=ADDR,...",
+                    "all voters; omit ADDR for a member, or for a node that is waiting to join")
             .required();
     private final Option<String> learnerList = syntax.text("--learners ID=ADDR,...", """
             all learners, in the same form; by default, there are none
@@ -35,8 +36,8 @@ final class MemberReconfigureCommand extends Verb {
                 Change the membership to match a list
                 Adds, promotes, demotes and moves members as needed, and replaces those that run on
                 an empty disk. Every voter or learner that you do not list is removed for good. The
-                command shows these steps and asks for confirmation. A dry run works before the new
-                nodes run.
+                command shows these steps and asks for confirmation. You can use --dry-run before
+                you start the new nodes.
                 Prints 'unchanged' if the members are already as listed. Exit code 11 means that the
                 change is not complete. Run the same command again to continue.
                 $ raftctl member reconfigure n1,n2,n4

@@ -63,8 +63,8 @@ final class MemberReplaceCommand extends Verb {
                 The new node joins as a learner and catches up. It then replaces the old voter in
                 one step. The old voter can never join again with its old data directory.
                 If a node has lost its disk, start the node with an empty data directory and
-                --join. Then pass the node's id as both OLD and NEW. If an earlier successor has
-                lost its disk too, it is removed.
+                --join. Then pass the node's id as both OLD and NEW. If an earlier replacement node
+                has also lost its disk, the command removes that node.
                 Asks for confirmation. Prints 'unchanged' if the voter was already replaced. Exit
                 code 11 means that the new node is a learner, but the change is not complete. Run
                 the same command again to continue.
@@ -108,7 +108,7 @@ final class MemberReplaceCommand extends Verb {
                                     ErrorCode.REFUSED,
                                     id
                                             + (old.isDamaged()
-                                                    ? " still has its disk, whose files are damaged"
+                                                    ? " is still on its old, damaged disk"
                                                     : " is still running, although its"
                                                             + " files are lost"))
                             .withNext(

@@ -82,7 +82,7 @@ record MemberStep(Action action, MemberInfo member) {
                 + switch (action) {
                     case MOVE -> " moves to " + address;
                     case ADD -> " is added as a learner, at " + address;
-                    case REPLACE -> " is replaced by its new disk, at " + address;
+                    case REPLACE -> " rejoins with its new disk, at " + address;
                     case PROMOTE -> " is promoted to voter";
                     case DEMOTE -> " is demoted to learner";
                     case REMOVE ->

@@ -135,7 +135,7 @@ class CoordinationBackupIT {
             assertThat(client.fenced(lock).put("plain", "fenced")).isEqualTo(before + 4);
             assertThat(daemons.inside("kv", "watch", "--from", "" + (before + 2), "--", "false")
                             .err())
-                    .contains("exited with 1 on the put");
+                    .contains("exited with code 1 for the put");
             assertThat(daemons.inside("kv", "watch", "--from", "" + (before + 1))
                             .exit())
                     .isEqualTo(7);
@@ -169,6 +169,6 @@ class CoordinationBackupIT {
      */
     private void assertFirstEvent(String event) {
         Ended ended = daemons.inside("kv", "watch", "--resume", file("place"), "--", "false");
-        assertThat(ended.err()).contains("exited with 1 on the " + event);
+        assertThat(ended.err()).contains("exited with code 1 for the " + event);
     }
 }

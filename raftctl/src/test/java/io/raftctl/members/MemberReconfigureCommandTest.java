@@ -157,7 +157,7 @@ class MemberReconfigureCommandTest {
         cluster.wipe(cluster.node(3));
         String list = list(cluster.node(1), cluster.node(2), cluster.node(3));
         refused(reconfigure(list), 2, "and discard the old disk of n3?");
-        assertThat(reconfigure(list, "-y").out()).contains("n3 is replaced by its new disk");
+        assertThat(reconfigure(list, "-y").out()).contains("n3 rejoins with its new disk");
     }
 
     @Test

@@ -110,7 +110,7 @@ record RescueAdvice(ClusterView view) {
         Step resume = Step.note(
                 node.hasLostDirectory()
                         ? "If its files were only moved out of the directory, move them back."
-                        : id + " keeps trying, and will succeed once the cause is fixed.");
+                        : id + " keeps trying to rewrite its files until the cause is fixed.");
         NodeView leader = view.leaderNode();
         if (leader != null && !isQuorumLost() && new MemberAdvice(view).canChange()) {
             NodeView seed = view.usableVoters().stream().findFirst().orElse(leader);

@@ -51,7 +51,7 @@ final class SharedHostCheck implements Rule {
                                 + (without.isThere()
                                         ? "they fail together."
                                         : "the cluster loses its quorum.")),
-                        Step.of("move one to another host:")
+                        Step.of("move one of them to another host:")
                                 .command(
                                         "member", "replace", nodes.getFirst(), "NEW", "HOST:PORT")))
                 .with("host", host)

@@ -44,9 +44,10 @@ final class ZoneCheck implements Rule {
             findings.add(Finding.of(
                             FindingCode.ZONE_UNSET,
                             unset,
-                            "some voters report a zone, but not " + Phrases.or(unset),
+                            "only some voters have a zone; it is missing on " + Phrases.and(unset),
                             Step.run("status"))
-                    .advising(List.of(Step.of("set --zone of raftd on " + Phrases.and(unset)))));
+                    .advising(List.of(
+                            Step.of("set raftd's --zone option on " + Phrases.and(unset)))));
         }
         return findings;
     }
@@ -60,7 +61,7 @@ final class ZoneCheck implements Rule {
         steps.add(
                 allAnswer
                         ? change(view, zones, crowd)
-                        : Step.note("The right change depends on the voters that are down."));
+                        : Step.note("To get advice, start the voters that are down."));
         int left = voters % 2 == 0 ? crowd.size() : crowd.size() - 1;
         if (allAnswer && left > voters / 2) {
             steps.add(Step.note("One change is not enough, so run doctor again afterwards."));

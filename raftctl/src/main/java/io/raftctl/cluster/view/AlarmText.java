@@ -98,7 +98,7 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                         + " with --accept-plain=false"));
             case ACCEPTS_ANONYMOUS ->
                 List.of(
-                        Step.of("add the user root and the others, then:")
+                        Step.of("add root and your other users, then:")
                                 .command("auth", "enable"),
                         Step.note("or restart " + id + " with --client-certs required"));
             case RELOAD_FAILED ->
@@ -108,7 +108,7 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                         Step.note(noRestart));
             case RULE_MATCHES_NOTHING ->
                 List.of(
-                        Step.of("copy a name or a subject from:")
+                        Step.of("fix the rule with a name or subject from:")
                                 .command("tls", "show", "FILE", "-o", "wide"),
                         Step.of("send " + id + " SIGHUP"));
             case DISK_STALLED ->

@@ -53,10 +53,11 @@ public final class ClientsCommand extends Verb {
     public ClientsCommand() {
         super(Effect.READS_CLUSTER, """
                 Show the cluster's clients, busiest first
-                Measures for a second, at all nodes and over all protocols. A client is named by its
-                user, the name in its certificate, or else its host. Clients are ranked by their
-                bytes in both directions, plus 1 KiB for each request and open connection, and 10
-                KiB for each new connection. This command's own connections count too.
+                Measures the traffic for one second, on all nodes and for all protocols. A client is
+                identified by its user name, the name in its certificate, or else its host. Clients
+                are ranked by the bytes that they send and receive, plus 1 KiB for each request and
+                open connection, and 10 KiB for each new connection. This command's own connections
+                count too.
                 $ raftctl clients
                 $ raftctl clients -o json
                 """);

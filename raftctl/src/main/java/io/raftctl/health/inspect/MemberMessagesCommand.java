@@ -47,10 +47,10 @@ public final class MemberMessagesCommand extends Verb {
         super(Effect.READS_CLUSTER, """
                 Show the nodes' own messages
                 These are the lines that raftd writes to stderr or to its --log-file, merged by the
-                nodes' clocks (UTC). Needs the role admin, but no quorum.
-                Each node keeps its newest 256 KiB of messages in memory until it ends, and as much
-                again at the level debug, whatever its --log-level is. The command says if messages
-                that you asked for are gone.
+                nodes' clocks (UTC). Needs the admin role, but no quorum.
+                While a node runs, it keeps its newest 256 KiB of messages in memory. It also keeps
+                256 KiB of debug messages, regardless of its --log-level. The command warns you if
+                some of the requested messages are no longer available.
                 $ raftctl member messages n2 --last 20
                 $ raftctl member messages --level warn --since 1h
                 $ raftctl member messages --follow --level debug -o jsonl
@@ -126,7 +126,7 @@ public final class MemberMessagesCommand extends Verb {
         batch.droppedUntilMs().forEach((id, untilMs) -> {
             if (untilMs >= wantedFromMs) {
                 globals()
-                        .warn("some messages are missing: " + id + " has dropped those up to "
+                        .warn("some messages are missing: " + id + " has dropped messages up to "
                                 + Text.clockWithMillis(untilMs, nowMs));
             }
         });

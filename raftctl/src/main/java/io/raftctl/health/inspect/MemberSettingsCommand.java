@@ -18,8 +18,8 @@ public final class MemberSettingsCommand extends Verb {
         super(Effect.READS_CLUSTER, """
                 Show the nodes' settings side by side
                 Shows the values that are in effect, and whether each comes from a flag, the
-                environment, the configuration file or a default. Those that differ come
-                first. Needs the role admin, but no quorum.
+                environment, the configuration file or a default. Settings that differ between nodes
+                come first. Needs the admin role, but no quorum.
                 -o wide adds the settings without a value, and the file and line of each setting. It
                 also shows long values in full.
                 $ raftctl member settings

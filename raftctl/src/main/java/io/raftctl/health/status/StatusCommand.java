@@ -30,12 +30,13 @@ public final class StatusCommand extends Verb {
                 Show the cluster and its nodes
                 The first line shows the health, the leader, and how many more voters can fail. LAG
                 is the number of log entries that a node still has to receive.
-                If nodes have raftd's --zone, the next line says which zones can fail.
+                If the nodes were started with --zone, the second line says which zones the cluster
+                can afford to lose.
                 The field 'state' shows the memory used by all keys and client sessions, and the
                 limit for that memory. A session is the cluster's record of one client's writes. The
                 session ensures that a retried write takes effect only once.
-                Use -o wide to see the cluster id, the feature level and more columns. The level's
-                'max' is the highest that all members support.
+                Use -o wide to see the cluster id, the feature level and more columns. Next to the
+                feature level, 'max' is the highest level that all members support.
                 Exits with code 0 if any node answers, and with 3 otherwise.
                 $ raftctl status
                 $ raftctl status -o json

@@ -120,7 +120,8 @@ final class ExportDeadlines {
     void checkKnown() {
         if (replayFailure != null) {
             throw PastLeases.unknown(unknown, replayFailure)
-                    .then(Step.note("to import only the other keys, drop the last line: sed '$d'"));
+                    .then(Step.note("to import only the other keys, delete the last line of"
+                            + " the output: sed '$d'"));
         }
     }
 

@@ -204,7 +204,7 @@ final class ImportFile implements Closeable {
                             ErrorCode.TOO_LARGE,
                             largest + ": the key and value exceed the limit of "
                                     + Phrases.size(maxBytes))
-                    .withNext("remove that key from the file, or raise --max-request of raftd");
+                    .withNext("remove that key from the file, or raise raftd's --max-request");
         }
     }
 

@@ -39,7 +39,8 @@ final class KvDelCommand extends Verb {
                 Delete a key, or all keys with a prefix
                 Prints the new revision of the store, or 'unchanged' if the key does not exist.
                 With --prefix, the command asks for confirmation, and then deletes the keys in one
-                atomic write. Other writes wait for it, which takes seconds with a million keys.
+                atomic write. Other writes must wait for that write, which takes seconds for a
+                million keys.
                 With --batch, other writes wait only for one batch. The deletion is then not atomic,
                 and keys that are written meanwhile may stay. If it stops partway, you can run the
                 command again.

@@ -25,10 +25,10 @@ final class KvDuCommand extends Verb {
     KvDuCommand() {
         super(Effect.READS_CLUSTER, """
                 Show which prefixes use the most space
-                Adds up the keys below PREFIX up to their next '/', and lists the largest branch
-                first. A size counts the bytes of keys and values. The state in 'raftctl status' is
-                larger. It is the memory that a node needs for them, and for leases and clients'
-                sessions.
+                Groups the keys below PREFIX by their next path segment (up to '/'), and lists the
+                largest group first. Sizes count the bytes of keys and values. The state size in
+                'raftctl status' is larger, because it counts all the memory that a node needs for
+                keys, leases and client sessions.
                 $ raftctl kv du
                 $ raftctl kv du /registry/ -o json
                 """);

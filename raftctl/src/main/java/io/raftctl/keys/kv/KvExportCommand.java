@@ -53,11 +53,12 @@ final class KvExportCommand extends Verb {
                 All keys are read at one revision. The line of an expiring key has its deadline in
                 'expiresAt', and its lease in 'lease'. Locks and expired keys are left out. 'raftctl
                 kv import' reads this format.
-                With --at, the deadline of a key that has changed since comes from a replay of the
-                log, which needs the role admin. If that fails, the exit code is 11.
-                If the export fails, its last line says so, and the import refuses it.
-                %s It does so before it prints any key, so input from a pipe is first copied to
-                TMPDIR (default /tmp).
+                With --at, if an expiring key has changed since that revision, raftctl replays the
+                log to find the key's old deadline. The replay needs the admin role. If the replay
+                fails, the exit code is 11.
+                If the export fails, its last line says so, and kv import refuses the file.
+                %s The file is verified before any key is printed, so a backup from a pipe is first
+                copied to TMPDIR (default /tmp).
                 $ raftctl kv export config/ >config.jsonl
                 $ raftctl kv export config/ --at 1200 | raftctl kv import - --yes
                 $ raftctl kv export config/ --snapshot backup.snap >config.jsonl
@@ -99,7 +100,7 @@ final class KvExportCommand extends Verb {
                             + " at revision " + revision
                             + (leftOut.count() == 0
                                     ? ""
-                                    : "; left out as locks or expired: " + leftOut));
+                                    : "; lock keys and expired keys left out: " + leftOut));
         }
     }
 

@@ -113,7 +113,8 @@ final class KvFailures {
                 ? failure.withMessage("nothing written: " + number + " + " + by
                                 + " does not fit in 64 bits")
                         .withNext(
-                                Step.note("use a smaller step, or start again:").command(put, 0))
+                                Step.note("use a smaller amount, or reset the value:")
+                                        .command(put, 0))
                 : failure;
     }
 

@@ -48,8 +48,9 @@ final class KvHistoryCommand extends Verb {
                 List the recent changes of a key
                 Lists puts and deletes, oldest first. 'raftctl status' shows how far back the
                 history reaches. The exit code is 7 if the history has no change of the key.
-                INDEX is the log entry that made the change, which 'raftctl undo --index' takes.
-                TIME and BY come from that entry. Only an admin sees them, as long as a node has it.
+                INDEX is the log entry that made the change; you can pass it to 'raftctl undo
+                --index'. TIME and BY are shown only to admins, and only while a node still has that
+                entry.
                 $ raftctl kv history greeting
                 $ raftctl kv history greeting -o json
                 """);

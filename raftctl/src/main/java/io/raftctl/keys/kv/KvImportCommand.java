@@ -49,10 +49,10 @@ final class KvImportCommand extends Verb {
                 Import keys from a file of JSON lines
                 Each line is an object with 'key' and 'value', or with 'keyBase64' and
                 'valueBase64'. With 'expiresAt', the key expires at that time, and keys with the
-                same 'lease' share a new one. Other fields than those of 'raftctl kv export' are
-                refused. The whole file is checked before the first write. The command asks for
-                confirmation before it replaces a value. It never deletes a key. If a key is
-                repeated, its last line counts.
+                same 'lease' are attached to one new lease. Only the fields that 'raftctl kv export'
+                writes are allowed. The whole file is checked before the first write. The command
+                asks for confirmation before it replaces a value. It never deletes a key. If a key
+                is repeated, its last line counts.
                 A large file is imported in several writes. If the import stops partway, you can run
                 the command again. The keys are buffered in TMPDIR (default /tmp).
                 $ raftctl kv import config.jsonl
@@ -249,7 +249,7 @@ final class KvImportCommand extends Verb {
         /** The user sees this only once {@link WriteBatches} has cut a batch down to one key. */
         private static Failure tooLarge(Failure cause, OldKey put) {
             return cause.withMessage("'" + put.key().toStringUtf8() + "': " + cause.getMessage())
-                    .withNext("remove that key from the file, or raise --max-request of raftd");
+                    .withNext("remove that key from the file, or raise raftd's --max-request");
         }
 
         /** Returns a read that reports whether a key exists, and whether it is equal. */

@@ -18,7 +18,7 @@ final class SnapshotOption {
 
     SnapshotOption(Syntax syntax) {
         path = syntax.path("--snapshot FILE", """
-                read a backup: a file, DIR/ for its newest intact one, or - for stdin
+                read this backup file; DIR/ reads the newest intact backup in DIR, and - reads stdin
                 """).offline();
     }
 

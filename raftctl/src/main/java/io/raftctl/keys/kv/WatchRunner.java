@@ -119,7 +119,8 @@ final class WatchRunner implements WatchHandler {
             throw new Stopped(signals.exit());
         }
         if (result.status() != 0) {
-            globals.say("The command exited with " + result.status() + " on the " + notice.word()
+            globals.say("The command exited with code " + result.status() + " for the "
+                    + notice.word()
                     + (notice.key().length == 0 ? "" : " of '" + Text.printable(notice.key()) + "'")
                     + " at revision " + notice.revision());
             throw new Stopped(result.status());

@@ -33,9 +33,10 @@ public final class LeasesCommand extends VerbGroup {
     public LeasesCommand() {
         super(Effect.READS_CLUSTER, """
                 List and revoke the timers that delete keys
-                Locks, keys with a --ttl and etcd's clients use leases. The owner is the key prefix
-                of the certificate that requested the lease. If you name a lease, the command lists
-                its keys, or exits with code 7 if it no longer exists.
+                Locks, keys with a --ttl and etcd's clients use leases. If a client's certificate is
+                limited to a key prefix, that prefix is shown as the owner of the client's leases.
+                If you name a lease, the command lists its keys, or exits with code 7 if the lease
+                no longer exists.
                 $ raftctl leases
                 $ raftctl leases 694d7b2c1e0f3a05
                 $ raftctl leases revoke --empty

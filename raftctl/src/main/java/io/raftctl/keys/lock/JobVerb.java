@@ -43,7 +43,7 @@ abstract class JobVerb extends Verb {
                 500ms below --ttl (default 5s)
                 """);
         noFence = syntax.last().flag("--no-fence", """
-                allow CMD's writes to raftd even after the lock is lost
+                let CMD write to raftd even after the lock is lost
                 """);
     }
 

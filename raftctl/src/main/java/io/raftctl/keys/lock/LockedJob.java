@@ -138,7 +138,7 @@ final class LockedJob implements AutoCloseable {
                             ErrorCode.REFUSED,
                             "this command is already running under lock '" + name
                                     + "', and would wait for itself")
-                    .withNext("run it directly, or use another name");
+                    .withNext("run your program directly, or use another lock name");
         }
         globals.say("Waiting for lock '" + name + "', held by " + holder.owner().nameAndTime());
         return true;

@@ -113,7 +113,7 @@ final class LocksBreakCommand extends Verb {
                         : same.then(delete))) {
             throw new Failure(
                             ErrorCode.COMPARE_FAILED,
-                            "that holder has already released '" + name.get() + "'")
+                            "the holder has already released '" + name.get() + "'")
                     .unchanged()
                     .withNext(Step.run("locks"));
         }
@@ -140,7 +140,7 @@ final class LocksBreakCommand extends Verb {
                             "lock '" + name.get() + "' was broken, but " + holder.name()
                                     + " may still be running")
                     .withDetails(List.of(
-                            "the next waiter gets the lock when that holder's ttl has expired"))
+                            "the next waiter gets the lock when the old holder's ttl expires"))
                     .withNext(Step.note("if that process is dead:")
                             .command("locks", "break", "--force", name.get()));
         }

@@ -142,7 +142,7 @@ final class Mistake {
             return "only repeated entry " + original + "; undo that one";
         }
         return hasExpiry
-                ? "let leases expire, which cannot be undone"
+                ? "only expired leases, and an expiry cannot be undone"
                 : "did not change any matching key";
     }
 

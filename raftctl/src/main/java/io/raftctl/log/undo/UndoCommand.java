@@ -45,8 +45,8 @@ public final class UndoCommand extends Verb {
     private final Option<String> entries =
             syntax.text("--index INDEX", "index of the entry, or FROM..TO for several");
     private final Option<String> revisions = syntax.text("--revision REVISION", """
-            instead of an index, a revision from kv put or kv history, or FROM..TO; kv incr prints a
-            value, not a revision
+            revision of the write, as printed by kv put or kv history, or FROM..TO for several. Note
+            that kv incr prints a value, not a revision
             """);
     private final Value<String> prefix =
             syntax.text("--prefix PREFIX", """
@@ -66,13 +66,14 @@ public final class UndoCommand extends Verb {
                 restore. 'raftctl log show' finds the entries.
                 A key that was changed later is left as it is, even if that happens during the undo.
                 An expiring key comes back with the time that it has left. Locks are never restored.
-                Up to 128 keys change atomically, but Kubernetes' objects one by one.
+                An undo of up to 128 keys is atomic, except that Kubernetes objects are written one
+                by one.
                 If the command stops partway, run it again.
                 If the history no longer has the change, or a key's lease has ended, raftctl replays
                 the log, which takes as much memory as a node's state.
-                Exit code 6: later writes leave nothing to undo, or --yes came with a bare INDEX
-                that is also another write's revision.
-                Exit code 7: no node reaches back to the entries.
+                Exit code 6: all the keys were changed again later, or you passed --yes and a bare
+                INDEX that is also the revision of another write.
+                Exit code 7: the entries are too old, and no node has them any more.
                 Exit code 11: only some of the keys were written back.
                 $ raftctl undo --index 8214
                 $ raftctl undo --revision 7730

@@ -134,7 +134,8 @@ record UndoReport(
                 .unchanged()
                 .withDetails(lines())
                 .withNext(
-                        Step.of("to undo those too, preview this command:").command(words),
+                        Step.of("to undo the later writes too, preview this command:")
+                                .command(words),
                         Step.note("that range also includes all other writes in between"));
     }
 
