@@ -485,9 +485,9 @@ final class RetryingRequest implements RequestDriver {
                     ErrorCode.MISMATCH,
                     Advice.of(
                             barred.node
-                                    + " was not contacted, because the only node that lists it has"
-                                    + " moved or is a copy",
-                            "if you mean that cluster, add -e " + barred.endpoint));
+                                    + " was not contacted, because its address came only from"
+                                    + " a node that has moved or is a copy",
+                            "to use the original cluster, add -e " + barred.endpoint));
         } else {
             result.end(barred.failure, barred.cause);
         }

@@ -55,7 +55,7 @@ final class CaConstraints {
         }
         for (X509Certificate certificate : below) {
             if (!permitsNames(authority, certificate, certificate.equals(below.getFirst()))) {
-                return "whose name constraints forbid a name of '"
+                return "whose name constraints forbid one of the names in '"
                         + Certificates.shortName(certificate) + "'";
             }
         }

@@ -218,7 +218,7 @@ public final class LockFence {
                     .build();
             return new Holder(lock, UUID.fromString(place.substring(0, Math.max(0, colon))), fence);
         } catch (IllegalArgumentException e) {
-            throw Failure.usage("the variables of lock '" + lock + "' are invalid")
+            throw Failure.usage("the environment variables of lock '" + lock + "' are invalid")
                     .withDetails(List.of("RAFTCTL_LOCK_TOKEN=" + token, VARIABLE + "=" + place))
                     .withNext("keep the values that raftctl lock set, or add --no-fence");
         }

@@ -184,7 +184,7 @@ public final class TlsOptions {
     public void requireFor(String address) {
         if (files() == null) {
             throw Failure.usage("'" + address + "' requires TLS, but "
-                            + (isOff() ? "TLS is off" : "no CA is given"))
+                            + (isOff() ? "TLS is off" : "no CA certificate was specified"))
                     .withNext("add --tls DIR or --cacert FILE, or leave out https://");
         }
     }

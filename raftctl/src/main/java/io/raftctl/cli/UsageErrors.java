@@ -97,7 +97,8 @@ final class UsageErrors {
         if (next.isEmpty()) {
             next.add(help());
             if (takes("CMD")) {
-                next.add("if it belongs to the command, put -- before the command");
+                next.add("if '" + name + "' is an option of the program that you want to run,"
+                        + " put -- before that program's name");
             } else if ((line.path().contains("kv") || line.path().contains("put"))
                     && line.arguments().size() < verb.positionalParameters().size()) {
                 next.add("if it is a key or a value, put -- before it");

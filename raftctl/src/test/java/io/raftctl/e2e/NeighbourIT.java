@@ -39,7 +39,7 @@ class NeighbourIT {
     private void awaitDoctor(String text) {
         await().atMost(ProcessCluster.BOUND)
                 .untilAsserted(() -> assertThat(cluster.inside("doctor").out())
-                        .contains(text, "only if it belongs here")
+                        .contains(text, "if it should be a member")
                         .doesNotContain("LOST_DISK"));
     }
 

@@ -75,7 +75,7 @@ class SnapshotFromFileIT {
                         .out())
                 .contains("will send it only the log after index");
         Ended kept = cluster.inside("snapshot", "install", "n4", "--from", seed);
-        assertThat(kept.out()).as(kept.err()).contains("until it is added");
+        assertThat(kept.out()).as(kept.err()).contains("until it joins the cluster");
         joiner.kill();
         joiner.start();
         cluster.look("member", "add", "n4", joiner.address());

@@ -9,9 +9,9 @@ final class AuthDisableCommand extends ChangeVerb {
     AuthDisableCommand() {
         super(Effect.CHANGES_CLUSTER, """
                 Stop asking for passwords
-                The users and roles stay, and certificates keep their roles. A node with TLS that
-                other machines can reach then refuses clients without a certificate, unless it has
-                --insecure.
+                The users and roles stay, and certificates keep their roles. If a node uses TLS and
+                other machines can reach it, it will refuse clients that have no certificate, unless
+                it runs with --insecure.
                 $ raftctl auth disable --user root
                 """);
     }
@@ -23,8 +23,9 @@ final class AuthDisableCommand extends ChangeVerb {
                                 "turn authentication off",
                                 "Authentication is off",
                                 change(Action.DISABLE))
-                        .losing("Clients without a certificate are then refused, but have full"
-                                + " access on loopback or with --insecure.")
+                        .losing("Clients without a certificate will be refused, unless a node"
+                                + " listens only on loopback or has --insecure. Such a"
+                                + " node gives them full access.")
                 : Plan.NOTHING;
     }
 }

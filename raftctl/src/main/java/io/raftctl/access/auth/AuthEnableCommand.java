@@ -59,7 +59,8 @@ final class AuthEnableCommand extends ChangeVerb {
         if (tls == null || tls.certificate() == null) {
             throw new Failure(
                             ErrorCode.REFUSED,
-                            "without a password for root or a certificate, you would be locked out")
+                            "you would be locked out, because root has no password"
+                                    + " and you have no certificate")
                     .unchanged()
                     .withNext(Step.run("user", "passwd", ListedAccounts.ROOT));
         }

@@ -28,8 +28,9 @@ final class RoleGrantPermissionCommand extends ChangeVerb {
     RoleGrantPermissionCommand() {
         super(Effect.CHANGES_CLUSTER, """
                 Let a role read or write keys
-                This replaces the role's permission for exactly the same keys. Locks are keys below
-                /raftctl/locks/, and the jobs of 'raftctl once' below /raftctl/once/.
+                If the role already has a permission for exactly these keys, it is replaced. Locks
+                are stored under /raftctl/locks/, and the jobs of 'raftctl once' under
+                /raftctl/once/.
                 $ raftctl role grant-permission app readwrite app/ --prefix
                 $ raftctl role grant-permission app read a n
                 """);

@@ -59,8 +59,8 @@ final class ContextAddCommand extends Verb {
         if (old != null && old.production() && !production.isSet()) {
             globals()
                     .warn("warning: " + name.get()
-                            + " is no longer marked as production; --production keeps"
-                            + " the mark");
+                            + " is no longer marked as production; add --production"
+                            + " to mark it again");
         }
         if (!file.current().equals(name.get())) {
             globals().say("  next: raftctl context use " + ShellWord.of(name.get()));
@@ -87,7 +87,7 @@ final class ContextAddCommand extends Verb {
                     .withNext("add --endpoints HOST:PORT,...");
         }
         if (connection.hasCluster()) {
-            throw Failure.usage("a context cannot hold --cluster")
+            throw Failure.usage("a context cannot store --cluster")
                     .withNext("pass it to each command instead, or set RAFTCTL_CLUSTER");
         }
         Map<String, Object> settings = new LinkedHashMap<>();

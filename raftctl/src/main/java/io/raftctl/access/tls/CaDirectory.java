@@ -466,7 +466,8 @@ public record CaDirectory(Path path, int days) {
                                     + signer.key().getAlgorithm())
                     .unchanged()
                     .withNext(
-                            "issue the certificate with your own tools, and list it under [roles]");
+                            "issue the certificate with your own tools, and list it under [roles]"
+                                    + " in the nodes' configuration");
         }
         return new CertificateAuthority(signer);
     }

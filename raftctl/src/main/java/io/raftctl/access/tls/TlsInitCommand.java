@@ -28,7 +28,8 @@ final class TlsInitCommand extends IssuingVerb {
                 administrator. Prints the commands that copy the files, and the next steps for a new
                 cluster and for one that is already running. Works offline.
                 If you run it again, it issues only the certificates that are missing, or prints
-                'unchanged'. Exit code 6 means that an existing one does not fit or is not valid.
+                'unchanged'. Exit code 6 means that an existing certificate does not match the
+                arguments or is not valid.
                 $ raftctl tls init pki n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001
                 $ raftctl tls init pki n1=db1:7001,n2=db2:7001,n3=db3:7001 --san db.example.com
                 """);

@@ -143,7 +143,7 @@ final class EtcdSnapshot implements KeySource {
                 || pair.getCreateRevision() > changedAt
                 || pair.getVersion() < 1) {
             throw file.damaged(
-                    place.offset(), "the key of revision " + changedAt + " is not valid");
+                    place.offset(), "the key at revision " + changedAt + " is not valid");
         } else if (range.contains(key)) {
             index.put(key, place);
         }

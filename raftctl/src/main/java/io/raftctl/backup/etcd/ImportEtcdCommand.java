@@ -33,7 +33,7 @@ final class ImportEtcdCommand extends Verb {
 
     private final EtcdOptions options = new EtcdOptions("import");
     private final Option<Path> file = syntax.path("--file FILE", """
-            read a backup of etcd, or its member/snap/db; - is stdin
+            read an etcd backup, or etcd's file member/snap/db, or - for stdin
             """);
     private final Value<String> prefix = syntax.text(
                     "--prefix PREFIX", "merge only the keys with this prefix")
@@ -51,18 +51,18 @@ final class ImportEtcdCommand extends Verb {
     ImportEtcdCommand() {
         super(Effect.CHANGES_KEYS, """
                 Copy the data of a running etcd, or of its backup
-                A cluster that no client has written to gets an exact copy, with the revisions,
-                leases and users; it replaces an earlier import. Otherwise the keys and their leases
-                are merged with raftd's, and get new revisions. Asks for confirmation before it
-                replaces anything. Stop the writes to etcd first, because later ones are not
-                copied. --endpoints, --cacert, --cert, --key and --user refer to etcd. --to, --tls
-                and --context refer to raftd.
-                Exit code 6: a merge would keep keys or users of an earlier import that etcd no
-                longer has, which --merge accepts. Or it must raise raftd's revision, which needs an
-                admin.
-                Exit code 11: the copy was made, but etcd has changed meanwhile, as it does in a
-                rehearsal, or no longer answers. Or the file is not a backup, and may lack the last
-                writes. Or a merge has left a key alone, because a client of raftd may own it.
+                If no client has written to raftd, it gets an exact copy, with the revisions, leases
+                and users. This copy replaces any earlier import. Otherwise etcd's keys and leases
+                are merged with raftd's, and the keys get new revisions. Asks for confirmation
+                before it replaces anything. Stop the writes to etcd first, because later writes are
+                not copied. --endpoints, --cacert, --cert, --key and --user refer to etcd. --to,
+                --tls and --context refer to raftd.
+                Exit code 6: a merge would keep previously imported keys or users that etcd no
+                longer has (add --merge to allow this). Or the merge must raise raftd's revision,
+                and you are not an admin.
+                Exit code 11: the copy may be incomplete. Either etcd changed during the copy
+                (normal in a rehearsal) or stopped answering, or the file is not a backup and may
+                lack the last writes, or a merge skipped a key that a client of raftd may own.
                 $ raftctl import etcd --endpoints 127.0.0.1:2379 --dry-run
                 $ raftctl import etcd --endpoints etcd1:2379 --cacert ca.pem --to node1:7001
                 $ raftctl import etcd --file backup.db

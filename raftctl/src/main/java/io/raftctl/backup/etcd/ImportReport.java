@@ -77,7 +77,7 @@ record ImportReport(
             notes.add("Left out " + comparison.expired + " whose lease has expired or was revoked");
         }
         if (comparison.leftAlone.count() > 0) {
-            notes.add((dryRun ? "Would leave" : "Left") + " alone " + comparison.leftAlone
+            notes.add((dryRun ? "Would skip " : "Skipped ") + comparison.leftAlone
                     + " that a client of raftd may own");
         }
         notes.addAll(method.notes);
@@ -97,7 +97,8 @@ record ImportReport(
             throw new Failure(
                             ErrorCode.PARTLY_DONE,
                             "the copy was made, but is missing etcd's " + comparison.leftAlone)
-                    .withNext("if raftd's copies come from an earlier merge, add --force");
+                    .withNext("if raftd has these keys only from an earlier merge,"
+                            + " add --force to overwrite them");
         }
     }
 

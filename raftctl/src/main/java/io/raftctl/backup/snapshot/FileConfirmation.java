@@ -99,7 +99,7 @@ final class FileConfirmation {
         }
         if (answer.code() == ErrorCode.REFUSED) {
             throw Failure.of(answer)
-                    .then(Step.note("without a file, the leader sends its own snapshot"))
+                    .then(Step.note("omit --from to have the leader send its own snapshot"))
                     .then(SnapshotInstallCommand.restore(file.argument()));
         }
     }

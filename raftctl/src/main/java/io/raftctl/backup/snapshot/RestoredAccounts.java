@@ -42,8 +42,8 @@ record RestoredAccounts(Contents backup, boolean copied, boolean unprotected) {
         }
         return List.of("Not restored: " + accounts
                 + (unprotected
-                        ? "; here its keys need no password"
-                        : "; the cluster keeps its own"));
+                        ? "; the restored keys will not require a password"
+                        : "; the cluster keeps its own users and roles"));
     }
 
     void json(Json json) {

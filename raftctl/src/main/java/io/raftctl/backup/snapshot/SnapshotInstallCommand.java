@@ -53,8 +53,8 @@ final class SnapshotInstallCommand extends Verb {
                 Waits until the node has all entries that the snapshot covers. Prints 'unchanged' if
                 it has them already. A leader that has no snapshot takes one first.
                 With --force, the node replaces its state with a new snapshot, whatever its
-                lag. That repairs a node whose data differs from the others'. It keeps its log and
-                its vote, but its clients wait until the snapshot has arrived.
+                lag. That repairs a node whose data differs from the others'. The node keeps its log
+                and its vote, but its clients wait until the snapshot has arrived.
                 With --from, raftctl uploads a backup of this cluster, and the leader sends only the
                 log after it. The leader must confirm the file first, and must still have that log.
                 The node may be a member that is behind, or a new node, which installs the
@@ -235,7 +235,7 @@ final class SnapshotInstallCommand extends Verb {
                         + ")";
             case KEPT ->
                 node + " keeps the snapshot at index " + snapshot.getIndex() + " (" + size
-                        + ") until it is added";
+                        + ") until it joins the cluster";
             case OVERTAKEN ->
                 caughtUp + "; it caught up from the log, without installing a snapshot";
             case CAUGHT_UP -> caughtUp;

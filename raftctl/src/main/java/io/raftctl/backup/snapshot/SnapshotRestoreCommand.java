@@ -56,18 +56,18 @@ final class SnapshotRestoreCommand extends Verb {
                 Verifies the file, then asks for confirmation.
                 All keys that do not expire change in one write, on all nodes. Until that write, no
                 key changes. The history of earlier changes is discarded.
-                The file's expiring keys follow, each with the time that it has left. Locks are
-                never restored. A key that expires in the cluster stays as it is, unless the file
-                has it as a permanent key.
+                The file's expiring keys are restored next, each with its remaining time. Locks are
+                never restored. An expiring key that is already in the cluster stays as it is,
+                unless the file has it as a permanent key.
                 A cluster without users gets the file's users and roles first, with authentication
                 on if the file has it on. The members and the client sessions do not change.
-                The store's revision (its counter of changes) never goes back. For the file of
-                another cluster, it jumps ahead, as it does with --data-dir.
+                The store's revision (its counter of changes) never goes back. If the file is from
+                another cluster, the revision jumps ahead, as it does with --data-dir.
 
                 With --prefix, only the keys with that prefix change, and the history stays. These
-                are ordinary writes, which watches see. Up to 128 changes of 1 MiB in all (less with
-                a small --max-request) are atomic, and the plan says whether yours are. If the
-                command stops partway, run it again.
+                are ordinary writes, which watches see. The restore is atomic if it has at most 128
+                changes that total at most 1 MiB (less with a small --max-request). The plan says
+                whether it is atomic. If the command stops partway, run it again.
 
                 With --data-dir, the command does not restore into a running cluster. It creates a
                 new cluster in DIR and contacts no node.

@@ -59,8 +59,8 @@ final class SnapshotSaveCommand extends Verb {
             read addresses, certificate and backup settings from a node's configuration
             """);
     private final Option<String> node = SharedOptions.node(syntax, """
-            read only from this node (default: an up-to-date follower, else the leader, and the next
-            node if one fails or stalls)
+            read only from this node. By default, raftctl uses an up-to-date follower or else the
+            leader, and tries another node if the first fails or stalls
             """);
     private final Flag stale = syntax.flag("--stale", """
             do not wait for a quorum; the file will miss writes that only other nodes have
@@ -70,7 +70,7 @@ final class SnapshotSaveCommand extends Verb {
             """);
     private final Moment moment = new Moment(syntax);
     private final Flag overwrite = syntax.flag("--overwrite", """
-            replace FILE if it exists, but keep a backup of another cluster as FILE.ID
+            replace FILE if it exists; if FILE is from another cluster, keep it as FILE.ID
             """);
     private final Flag dryRun = SharedOptions.dryRun(syntax, """
             with DIR/: show which old backups would be deleted, and save nothing
@@ -87,15 +87,15 @@ final class SnapshotSaveCommand extends Verb {
                 Only its owner can read it (mode 0600).
                 If FILE is -, the snapshot goes to stdout. A failure can leave that output
                 incomplete, so check the exit code.
-                If FILE ends with / or is a directory, it holds backups. The command creates a file
-                there, with the current time in its name. The nodes record the time of the backup,
-                so that raftctl health can report an overdue backup. With --keep, older backups are
-                deleted once the new one is verified.
+                If FILE ends with / or is a directory, the command creates a file in that directory,
+                with the current time in its name. The nodes record the time of the backup, so that
+                raftctl health can report an overdue backup. With --keep, older backups are deleted
+                once the new one is verified.
                 With --before or --at, the file has the keys of an earlier moment. raftctl replays
                 the log of a node for this, which needs the role admin and about as much memory as
                 the node. 'raftctl snapshot list' shows how far back the nodes reach.
-                Exit code 6: the replay lacks memory, or a clock was changed and the time matches
-                several places in the log.
+                Exit code 6: there is not enough memory for the replay, or a clock was changed and
+                the time matches several places in the log.
                 Exit code 7: no node's log goes back that far.
                 Exit code 11: the file is saved, but a step has failed. With --stale, that can be
                 the replay of the writes that the node has not applied.
@@ -153,7 +153,8 @@ final class SnapshotSaveCommand extends Verb {
             }
         }
         if (toDirectory && (stale.isSet() || dataDirectory.get() != null || moment.isPast())) {
-            throw Failure.usage("only an up-to-date backup can be saved to a directory")
+            throw Failure.usage(
+                            "cannot save to a directory with --stale, --data-dir, --before or --at")
                     .withNext("specify a file, such as backup.snap");
         }
         if (dryRun.isSet() && !toDirectory) {

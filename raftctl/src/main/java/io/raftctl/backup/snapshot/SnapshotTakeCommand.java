@@ -38,8 +38,8 @@ final class SnapshotTakeCommand extends Verb {
     SnapshotTakeCommand() {
         super(Effect.ADJUSTS_CLUSTER, """
                 Take a snapshot on a node now
-                FILE is on the node, which replaces it with its next snapshot. For a file to keep,
-                use 'raftctl snapshot save'.
+                The FILE column shows a path on the node. The node replaces that file when it takes
+                its next snapshot. To keep a copy, use 'raftctl snapshot save'.
                 Waits until the node has a snapshot of all entries that it has applied.
                 A node that already has such a snapshot does not take another.
                 Exit code 11: with --all, only some of the nodes took a snapshot.

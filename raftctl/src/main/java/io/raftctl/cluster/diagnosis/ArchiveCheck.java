@@ -67,7 +67,7 @@ final class ArchiveCheck implements Rule {
                         Step.run("snapshot", "list"))
                 .first(Step.of((best.getDiskLimits()
                                 ? "free disk space on " + node
-                                : "raise --keep-log-size of raftd")
+                                : "raise raftd's --keep-log-size")
                         + ", or lower --keep-log"))
                 .explained(node + " can go back " + Phrases.duration(best.getReachMs())
                         + " at present, and its archive is limited to "

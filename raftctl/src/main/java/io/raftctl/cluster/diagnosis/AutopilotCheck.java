@@ -25,7 +25,7 @@ final class AutopilotCheck implements Rule {
                                                         task.action(), task.node(), task.reason()),
                                 Step.run("status"))
                         .advising(List.of(Step.note(
-                                "Fix the cause so that the autopilot can continue, or stop the "
+                                "Fix the cause so that the autopilot can continue, or stop "
                                         + task.node() + " at " + task.address() + ".")))
                         .groupedBy(task.action(), task.reason())
                         .with("address", task.address()));
@@ -56,11 +56,11 @@ final class AutopilotCheck implements Rule {
         return Finding.of(
                         FindingCode.STALE_JOIN,
                         id,
-                        "the --join of " + id + " does not list any other member",
+                        id + "'s --join option does not list any other member",
                         Step.run("member", "list"))
                 .groupedBy()
                 .advising(List.of(
-                        Step.note("If it restarts with an empty disk, the node may not"
+                        Step.note("If the node restarts with an empty disk, it may not"
                                 + " find this cluster."),
                         Step.of("add the members' addresses to --join")));
     }

@@ -37,7 +37,7 @@ final class BudgetCheck implements Rule {
                                 + amount(pool, pool.getLimit())
                                 + (pool.getInBytes() ? " for " : " ") + pool.getName(),
                         Step.run("doctor"))
-                .first(Step.of("look for a client that keeps using more, or " + more))
+                .first(Step.of("look for a client whose usage keeps growing, or " + more))
                 .explained("The largest part, " + amount(pool, pool.getLargestUsed())
                         + ", is used by " + pool.getLargest() + ".")
                 .groupedBy(

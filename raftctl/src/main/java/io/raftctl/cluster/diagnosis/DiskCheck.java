@@ -63,7 +63,7 @@ final class DiskCheck implements Rule {
                                 "reduce other load on that disk, or use a faster disk",
                                 member.name()),
                         Step.note(
-                                "if the leader changes often: raise --election-timeout of raftd")))
+                                "if the leader changes often, raise raftd's --election-timeout")))
                 .groupedBy(Phrases.latency(p99))
                 .with("forceP99Us", p99)
                 .with("limitUs", limitUs);

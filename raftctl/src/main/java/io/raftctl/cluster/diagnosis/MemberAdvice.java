@@ -429,8 +429,8 @@ public record MemberAdvice(ClusterView view) {
             // This step is deliberately plain text. Step.manual would add an action and a node id
             // for programs that carry out advice. But here the joiner and a working member have the
             // same id, so such a program might wipe the member.
-            return List.of(Step.of("start it on an empty directory with its own --id; " + id
-                    + " runs at " + twin.actualAddress()));
+            return List.of(Step.of("start it on an empty directory with a new --id; " + id
+                    + " already runs at " + twin.actualAddress()));
         }
         List<Step> wait = byAutopilot(id);
         if (wait != null) {

@@ -152,7 +152,8 @@ public final class NonMemberFindings {
         NodeView leader = view.leaderNode();
         String seed = leader == null ? "HOST:PORT" : leader.address();
         return finding.advising(
-                        List.of(Step.of("only if it belongs here: restart it with --join " + seed)))
+                        List.of(Step.of(
+                                "if it should be a member, restart it with --join " + seed)))
                 .groupedBy(seed);
     }
 

@@ -108,7 +108,7 @@ final class ReplicationCheck {
                         FindingCode.LEARNER_BEHIND,
                         member.name(),
                         member.name() + " is " + Phrases.count(now.lagEntries(), "entry", "entries")
-                                + " behind; it received " + more + " in "
+                                + " behind; it received " + more + " in the last "
                                 + Phrases.duration(polls.elapsedMs()),
                         Step.run("wait", "caught-up=" + member.name(), "--timeout", "10m"))
                 .groupedBy(now.lagEntries(), more)

@@ -128,7 +128,7 @@ class ContextCommandTest {
         String before = Files.readString(file());
         Cli.Result result = run("context add pinned -e b:2 --cluster " + new UUID(1, 1));
         assertThat(result.exit()).isEqualTo(2);
-        assertThat(result.err()).contains("a context cannot hold --cluster");
+        assertThat(result.err()).contains("a context cannot store --cluster");
         assertThat(file()).hasContent(before);
     }
 

@@ -116,7 +116,7 @@ class MergingImportTest {
 
         Cli.Result dry = merge("--dry-run");
         assertThat(dry.exit()).as(dry.err()).isZero();
-        assertThat(dry.err()).contains("Would leave alone 1 key ('leader')");
+        assertThat(dry.err()).contains("Would skip 1 key ('leader')");
         for (int run = 0; run < 2; run++) {
             Cli.Result result = merge("--yes");
             assertThat(result.exit()).isEqualTo(ErrorCode.PARTLY_DONE.exit());

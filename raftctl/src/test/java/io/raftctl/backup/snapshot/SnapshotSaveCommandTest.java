@@ -193,7 +193,7 @@ class SnapshotSaveCommandTest {
         Files.createDirectory(file());
         Result directory = save("--stale");
         assertThat(directory.exit()).isEqualTo(2);
-        assertThat(directory.err()).contains("only an up-to-date backup");
+        assertThat(directory.err()).contains("cannot save to a directory");
         Files.delete(file());
         Files.createSymbolicLink(file(), Path.of("/dev/null"));
         assertThat(save("--overwrite").exit()).isEqualTo(2);

@@ -81,7 +81,7 @@ class ReplicationCheckTest {
                 .peer(1, "n4", peer -> peer.setMatchIndex(150));
         assertThat(fixture.codes()).containsExactly(FindingCode.LEARNER_BEHIND);
         assertThat(fixture.finding(FindingCode.LEARNER_BEHIND).message())
-                .isEqualTo("n4 is 150 entries behind; it received 50 in 1 s");
+                .isEqualTo("n4 is 150 entries behind; it received 50 in the last 1 s");
         assertThat(fixture.maxLag(150).codes()).isEmpty();
         assertThat(fixture.maxLag(100)
                         .peer("n4", peer -> stall(peer.setMatchIndex(150)))

@@ -123,7 +123,7 @@ class StatusCommandTest {
                 .endsWith("""
 
     n2 at n2.example:7001 is waiting to join
-      next: start it on an empty directory with its own --id; n2 runs at %s
+      next: start it on an empty directory with a new --id; n2 already runs at %s
 
     n4 at n4.example:7001 is waiting to join
       next: raftctl member add n4 n4.example:7001
