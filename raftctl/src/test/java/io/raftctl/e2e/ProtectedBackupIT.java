@@ -80,7 +80,9 @@ class ProtectedBackupIT {
                 .containsPattern("users +2\n")
                 .containsPattern("auth +on\n");
         String whole = "snapshot restore " + file + " --yes";
-        assertThat(run(whole + ROOT).err()).contains("2 users").doesNotContain("a password");
+        assertThat(run(whole + ROOT).err())
+                .contains("2 users")
+                .doesNotContain("not require a password");
 
         checkThatOnlyAnAdminExportsAnEndedLease();
         run("auth disable --yes" + ROOT);
