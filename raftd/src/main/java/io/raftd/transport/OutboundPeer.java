@@ -172,9 +172,8 @@ final class OutboundPeer extends SimpleChannelInboundHandler<Frame> implements D
             tls = null;
             open(requireNonNull(address));
         } else {
-            link.rejected(
-                    "it does not use TLS; start it with --tls, or start this node with"
-                            + " --accept-plain");
+            link.rejected("it does not use TLS; start it with --tls, or start this node with"
+                    + " --accept-plain");
         }
     }
 

@@ -465,9 +465,8 @@ public record CaDirectory(Path path, int days) {
                             "raftctl signs only with ECDSA and RSA keys, but the CA's key is "
                                     + signer.key().getAlgorithm())
                     .unchanged()
-                    .withNext(
-                            "issue the certificate with your own tools, and list it under [roles]"
-                                    + " in the nodes' configuration");
+                    .withNext("issue the certificate with your own tools, and list it under [roles]"
+                            + " in the nodes' configuration");
         }
         return new CertificateAuthority(signer);
     }

@@ -62,8 +62,7 @@ final class DiskCheck implements Rule {
                                 ManualAction.MEND_DISK,
                                 "reduce other load on that disk, or use a faster disk",
                                 member.name()),
-                        Step.note(
-                                "if the leader changes often, raise raftd's --election-timeout")))
+                        Step.note("if the leader changes often, raise raftd's --election-timeout")))
                 .groupedBy(Phrases.latency(p99))
                 .with("forceP99Us", p99)
                 .with("limitUs", limitUs);

@@ -151,9 +151,8 @@ public final class NonMemberFindings {
                         Step.run("-e", address, "status"));
         NodeView leader = view.leaderNode();
         String seed = leader == null ? "HOST:PORT" : leader.address();
-        return finding.advising(
-                        List.of(Step.of(
-                                "if it should be a member, restart it with --join " + seed)))
+        return finding.advising(List.of(
+                        Step.of("if it should be a member, restart it with --join " + seed)))
                 .groupedBy(seed);
     }
 

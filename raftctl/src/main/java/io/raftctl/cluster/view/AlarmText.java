@@ -98,8 +98,7 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                         + " with --accept-plain=false"));
             case ACCEPTS_ANONYMOUS ->
                 List.of(
-                        Step.of("add root and your other users, then:")
-                                .command("auth", "enable"),
+                        Step.of("add root and your other users, then:").command("auth", "enable"),
                         Step.note("or restart " + id + " with --client-certs required"));
             case RELOAD_FAILED ->
                 List.of(

@@ -112,9 +112,8 @@ final class KvFailures {
         return overflows
                 ? failure.withMessage("nothing written: " + number + " + " + by
                                 + " does not fit in 64 bits")
-                        .withNext(
-                                Step.note("use a smaller amount, or reset the value:")
-                                        .command(put, 0))
+                        .withNext(Step.note("use a smaller amount, or reset the value:")
+                                .command(put, 0))
                 : failure;
     }
 
