@@ -186,7 +186,7 @@ class RecoverIT {
                 plan.toString());
         assertThat(planned.exit()).as("%s", planned).isZero();
         assertThat(planned.out())
-                .contains("Kept      everything on n1", "2 of 5 voters are left, 3 are needed");
+                .contains("Will keep everything on n1", "2 of 5 voters are left, 3 are needed");
         for (LiveNode daemon : List.of(n1, n2)) {
             Ended applied = recover(
                     "apply", plan.toString(), "--data-dir", daemon.data().toString(), "--yes");

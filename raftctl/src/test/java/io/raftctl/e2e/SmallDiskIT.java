@@ -265,7 +265,7 @@ class SmallDiskIT {
         volumes.get(0).fill();
         assertThat(cluster.ctl("recover", "apply", plan, "--data-dir=" + data, "--yes")
                         .err())
-                .contains("of old data from other disks");
+                .contains("of old data that is on other disks");
         assertThat(data.resolve("hardstate")).exists();
     }
 

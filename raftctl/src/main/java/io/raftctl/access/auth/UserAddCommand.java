@@ -19,7 +19,7 @@ final class UserAddCommand extends ChangeVerb {
         super(Effect.ADJUSTS_CLUSTER, """
                 Add a user
                 The user cannot access any key until you grant it a role. As in etcdctl, USER may be
-                NAME:PASSWORD, which others can see in the list of processes.
+                NAME:PASSWORD, but others can then see the password in the process list.
                 Prints 'unchanged' if the user exists with this password.
                 $ raftctl user add app
                 $ raftctl user add app --new-password-file app.txt

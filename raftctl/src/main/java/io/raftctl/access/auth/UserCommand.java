@@ -10,8 +10,8 @@ public final class UserCommand extends VerbGroup {
     public UserCommand() {
         super("""
                 Manage users and their passwords
-                A user has the rights of all its roles. Passwords are required only after 'raftctl
-                auth enable'.
+                A user has the permissions of all its roles. Passwords are required only after you
+                run 'raftctl auth enable'.
                 $ raftctl user add app
                 $ raftctl user grant-role app writer
                 $ raftctl user list

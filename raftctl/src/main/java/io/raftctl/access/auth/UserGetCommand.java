@@ -20,7 +20,7 @@ final class UserGetCommand extends Verb {
 
     UserGetCommand() {
         super(Effect.READS_CLUSTER, """
-                Show a user and its rights
+                Show a user and its permissions
                 Every user may view their own account.
                 $ raftctl user get app
                 """);

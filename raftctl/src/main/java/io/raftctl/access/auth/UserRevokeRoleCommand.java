@@ -31,7 +31,7 @@ final class UserRevokeRoleCommand extends ChangeVerb {
                                 "revoke " + what,
                                 "Revoked " + what,
                                 change(Action.REVOKE_ROLE).setUser(user.get()).setRole(role.get()))
-                        .losing("Its clients lose the role's permissions immediately.")
+                        .losing("The user's clients lose the role's permissions immediately.")
                 : Plan.NOTHING;
     }
 }

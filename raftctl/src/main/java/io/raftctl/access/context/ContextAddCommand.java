@@ -20,9 +20,10 @@ final class ContextAddCommand extends Verb {
     private final Value<String> name =
             syntax.text("NAME", "name of the new context").required();
     private final Flag production =
-            syntax.flag("--production", "ask for the context's name before a dangerous command");
+            syntax.flag("--production", "require typing the context's name to confirm a dangerous"
+                    + " command");
     private final Flag force = syntax.flag("--force", """
-            replace an existing context; asks first if it is a production context
+            replace an existing context; replacing a production context requires confirmation
             """);
 
     ContextAddCommand() {

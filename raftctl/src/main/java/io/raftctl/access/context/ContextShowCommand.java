@@ -25,7 +25,8 @@ final class ContextShowCommand extends Verb {
     ContextShowCommand() {
         super(Effect.READS_LOCAL, """
                 Show which cluster your commands will use
-                Combines your options, environment and files. Contacts no node.
+                Shows the connection settings that result from your options, environment variables
+                and configuration files. Does not contact any node.
                 $ raftctl context show
                 $ raftctl context show prod -o json
                 """);

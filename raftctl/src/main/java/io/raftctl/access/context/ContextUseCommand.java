@@ -22,7 +22,8 @@ final class ContextUseCommand extends Verb {
     ContextUseCommand() {
         super(Effect.ADJUSTS_LOCAL, """
                 Make a context the current one
-                The choice applies to all your terminals. For one terminal, set RAFTCTL_CONTEXT.
+                The choice applies to all your terminals. To switch only one terminal, set
+                RAFTCTL_CONTEXT instead.
                 $ raftctl context use prod
                 $ raftctl context use none
                 """);
@@ -33,7 +34,7 @@ final class ContextUseCommand extends Verb {
         if (globals().invocation().isNested()) {
             throw Failure.usage("cannot switch contexts inside raftctl shell")
                     .withNext("add --context " + ShellWord.of(name.get())
-                            + " to a command, or to raftctl shell");
+                            + " to each command, or restart the shell with that option");
         }
         ContextFile file = globals().connection().contexts().file();
         ClusterContext context = file.get(name.get());

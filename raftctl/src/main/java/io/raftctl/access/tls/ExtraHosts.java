@@ -54,7 +54,7 @@ final class ExtraHosts {
     private static InvalidInputException invalid(String typed) {
         return new InvalidInputException(
                 "--san: '" + typed + "' is not a host name or an IP address",
-                "a list such as db.example.com,*.db.example.com,10.0.0.9");
+                "use a list such as db.example.com,*.db.example.com,10.0.0.9");
     }
 
     /** Returns the end of a sentence about a certificate, which is empty without extra hosts. */

@@ -118,7 +118,7 @@ record IssueReport(String message, List<Path> written, List<String> next, boolea
                 next.add(Place.of(name, nodes).copyCommand(ca.holder(name)));
             }
         }
-        next.add("wait 10 s until the nodes have read the files, then run: " + last);
+        next.add("wait 10 s for the nodes to reload the files, then run: " + last);
         return new IssueReport(message, names.stream().map(ca::holder).toList(), next);
     }
 

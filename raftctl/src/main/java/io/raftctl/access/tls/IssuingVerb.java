@@ -38,7 +38,7 @@ abstract class IssuingVerb extends Verb {
     protected final void run() {
         if (days.get() < 1 || days.get() > MAX_DAYS) {
             throw Failure.usage("--days " + days.get() + " is out of range")
-                    .withNext("a number from 1 to " + MAX_DAYS);
+                    .withNext("use a number from 1 to " + MAX_DAYS);
         }
         try {
             IssueReport report = run(new CaDirectory(directory.get(), days.get()));

@@ -29,11 +29,14 @@ final class NodeAddresses {
                 }
             } else if (!entry.isEmpty()) {
                 throw new InvalidInputException(
-                        "'" + entry + "' is not ID=HOST:PORT", "n1=10.0.0.1:7001");
+                        "'" + entry + "' is not in the form ID=HOST:PORT",
+                        "write each node like this: n1=10.0.0.1:7001");
             }
         }
         if (nodes.isEmpty()) {
-            throw new InvalidInputException("the list of nodes is empty", "n1=10.0.0.1:7001");
+            throw new InvalidInputException(
+                    "the list of nodes is empty",
+                    "list at least one node, such as n1=10.0.0.1:7001");
         }
         return nodes;
     }

@@ -21,7 +21,7 @@ final class TlsClientCommand extends IssuingVerb {
     private static final int MAX_PREFIX = 256;
 
     private final Value<String> name =
-            syntax.text("NAME", "the name that audit events will show").required();
+            syntax.text("NAME", "the client's name, as shown in audit events").required();
     private final Value<AccessRole> role = syntax.option(
                     "--role ROLE",
                     AccessRole.class,
@@ -29,7 +29,7 @@ final class TlsClientCommand extends IssuingVerb {
                     "monitor, reader, writer or admin")
             .required();
     private final Option<String> prefix = syntax.text("--prefix PREFIX", """
-            allow only keys that start with PREFIX, and forbid saving snapshots
+            restrict the client to keys that start with PREFIX; it then cannot save snapshots
             """).narrowing();
     private final Flag overwrite =
             syntax.flag("--overwrite", "replace DIR/NAME; the old certificate stays valid");
@@ -38,8 +38,9 @@ final class TlsClientCommand extends IssuingVerb {
         super(Effect.ADJUSTS_LOCAL, "the directory of the CA", """
                 Create the certificate of a person or a program
                 Writes DIR/NAME. The role determines what the client may do. A monitor sees status,
-                health and events. A reader can also read keys, and save snapshots of a cluster
-                without users. A writer can also change keys. An admin can do everything.
+                health and events. A reader can also read keys, and can save snapshots if the
+                cluster has no user accounts. A writer can also change keys. An admin can do
+                everything.
                 $ raftctl tls client pki backup --role reader
                 $ raftctl tls client pki web --role writer --prefix web/
                 """);
@@ -55,7 +56,8 @@ final class TlsClientCommand extends IssuingVerb {
         }
         if (prefix.get() != null && prefix.get().length() > MAX_PREFIX) {
             throw Failure.usage("--prefix has " + prefix.get().length() + " characters")
-                    .withNext("use 1 to " + MAX_PREFIX + ", or omit --prefix to allow all keys");
+                    .withNext("use a prefix of at most " + MAX_PREFIX
+                            + " characters, or omit --prefix to allow all keys");
         }
         CertificateClaims claims =
                 CertificateClaims.ofClient(role.get(), prefix.get() == null ? "" : prefix.get());
@@ -68,10 +70,10 @@ final class TlsClientCommand extends IssuingVerb {
         }
         ca.add(name.get(), claims, same || overwrite.isSet());
         return new IssueReport(
-                "Created " + directory + " with the role " + role.get()
+                "Created a certificate in " + directory + " with the role " + role.get()
                         + (prefix.get() == null
                                 ? ""
-                                : " for keys that start with '" + prefix.get() + "'"),
+                                : ", limited to keys that start with '" + prefix.get() + "'"),
                 List.of(directory),
                 List.of("raftctl --tls " + ShellWord.of(directory) + " status"));
     }

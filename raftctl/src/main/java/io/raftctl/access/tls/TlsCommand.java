@@ -12,7 +12,8 @@ public final class TlsCommand extends VerbGroup {
                 Create and renew certificates
                 These commands work on a directory, DIR. It holds the cluster's certificate
                 authority (CA), and one directory for each node and client. Give each node only its
-                own directory. Never copy all of DIR to a node, because it has the CA's private key.
+                own directory. Never copy all of DIR to a node, because DIR contains the CA's
+                private key.
                 $ raftctl tls init pki n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001
                 $ raftctl tls client pki web --role writer --prefix web/
                 $ raftctl tls show pki

@@ -17,16 +17,16 @@ final class TlsInitCommand extends IssuingVerb {
                     "ID=HOST:PORT,...", "the nodes, as in raftd --bootstrap")
             .oneOrMore();
     private final Value<List<String>> sans = ExtraHosts.declare(syntax, """
-            other names or IP addresses at which clients reach the nodes, such as that of a load
-            balancer
+            additional host names or IP addresses that clients use to reach the nodes, such as a
+            load balancer's address
             """);
 
     TlsInitCommand() {
         super(Effect.ADJUSTS_LOCAL, "the directory to create", """
                 Create a CA and the certificates of a cluster
                 Writes one directory for each node, and DIR/admin for the first
-                administrator. Prints the commands that copy the files, and the next steps for a new
-                cluster and for one that is already running. Works offline.
+                administrator. Then prints the commands that copy the files to the nodes, and the
+                steps that enable TLS in a new or a running cluster. Works offline.
                 If you run it again, it issues only the certificates that are missing, or prints
                 'unchanged'. Exit code 6 means that an existing certificate does not match the
                 arguments or is not valid.
@@ -76,8 +76,8 @@ final class TlsInitCommand extends IssuingVerb {
         }
         next.add("# If the cluster is already running, restart one node at a time with");
         next.add("# --tls DIR --accept-plain. Once every client has a certificate,");
-        next.add("# restart them again with --accept-plain=false.");
-        next.add("# Only if the cluster is new, start its nodes:");
+        next.add("# restart the nodes again with --accept-plain=false.");
+        next.add("# If the cluster is new, start its nodes instead:");
         for (String id : nodes.keySet()) {
             next.add(IssueReport.startCommand(ca.holder(id), id, nodes, seeds));
         }

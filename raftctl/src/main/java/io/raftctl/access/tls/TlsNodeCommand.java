@@ -17,8 +17,9 @@ final class TlsNodeCommand extends IssuingVerb {
     private final Value<String> listed =
             syntax.text("ID=HOST:PORT", "the node's id and address").required();
     private final Value<List<String>> sans = ExtraHosts.declare(syntax, """
-            other names or IP addresses at which clients reach the node, or '' for none (default:
-            its current ones, or those that all other nodes share)
+            additional host names or IP addresses that clients use to reach the node, or '' for none
+            (default: the node's current names, or for a new node, the names that all other nodes
+            share)
             """);
     private final Flag overwrite = syntax.flag("--overwrite", """
             replace DIR/ID. Use this option when a node's address or names change

@@ -32,7 +32,7 @@ import java.util.Map;
  * asks the members whether they use the files from the previous step.
  */
 final class TlsRotateCaCommand extends IssuingVerb {
-    private final Flag force = syntax.flag("--force", "skip all checks of the members");
+    private final Flag force = syntax.flag("--force", "do not check the members first");
     private final Flag dryRun = SharedOptions.dryRun(syntax);
 
     TlsRotateCaCommand() {
@@ -61,9 +61,9 @@ final class TlsRotateCaCommand extends IssuingVerb {
                             "if the nodes are stopped and have the files, add --force");
         }
         String state = switch (step) {
-            case 1 -> "the files trust the old and the new CA";
+            case 1 -> "ca.crt contains both the old and the new CA";
             case 2 -> "the new CA has signed all certificates";
-            default -> "the files trust only the new CA";
+            default -> "ca.crt contains only the new CA";
         };
         if (dryRun.isSet()) {
             return IssueReport.ofPlan("Would perform step " + step + " of 3, after which " + state);

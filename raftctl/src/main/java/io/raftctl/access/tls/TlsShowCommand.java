@@ -39,8 +39,8 @@ final class TlsShowCommand extends Verb {
         super(Effect.READS_LOCAL, """
                 Show names, roles and expiry of certificates
                 Does not verify the certificates, so you can also inspect a certificate that a node
-                refuses. The role is shown as '-' if raftctl tls did not issue the certificate. -o
-                wide adds the subject.
+                refuses. The role is shown as '-' if 'raftctl tls' did not issue the certificate.
+                Use -o wide to also show each certificate's subject.
                 $ raftctl tls show pki
                 $ raftctl tls show 10.0.0.1:7001
                 """);

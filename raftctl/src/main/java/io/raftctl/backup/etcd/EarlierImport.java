@@ -96,6 +96,8 @@ record EarlierImport(Globals globals, KeySource etcd, ImportTarget target, long 
         }
         throw new Failure(ErrorCode.REFUSED, "cannot replace the earlier import, because " + reason)
                 .withDetails(details)
-                .withNext("for an exact copy, " + remedy, "or add --merge to keep them");
+                .withNext(
+                        "for an exact copy, " + remedy,
+                        "or add --merge to merge anyway and keep these items");
     }
 }

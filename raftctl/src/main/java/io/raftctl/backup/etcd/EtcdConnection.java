@@ -109,7 +109,7 @@ final class EtcdConnection implements AutoCloseable {
             throw new Failure(
                             ErrorCode.DENIED,
                             "the password was not sent to etcd at " + endpoint
-                                    + ", because the connection has no TLS")
+                                    + ", because the connection does not use TLS")
                     .withNext("add --cacert FILE, or on a trusted network use http://" + endpoint);
         }
     }

@@ -49,7 +49,7 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
                         .withNext(
                                 Step.of("add the users to etcd, and then: etcdctl auth enable"),
                                 Step.note(
-                                        "or add --insecure to export the keys without passwords"));
+                                        "or add --insecure to leave the keys unprotected in etcd"));
             }
             confirm(comparison);
             try {
@@ -91,7 +91,8 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
                         ErrorCode.REFUSED,
                         "etcd is at revision " + etcdRevision
                                 + ", which is lower than raftd's revision " + source.revision())
-                .withDetails(List.of("clients that remember a revision would miss changes"))
+                .withDetails(List.of("watches that resume from a raftd revision would miss"
+                        + " changes"))
                 .withNext(
                         Step.of("back up etcd: etcdctl snapshot save etcd.db"),
                         Step.of("restore each member with: etcdutl snapshot restore etcd.db"
@@ -104,8 +105,8 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
         if (source.revision() <= 1 && source.count() == 0 && comparison.onlyInTarget.count() > 0) {
             throw new Failure(
                             ErrorCode.REFUSED,
-                            "raftd has never had a key, so the export would only delete etcd's "
-                                    + comparison.onlyInTarget)
+                            "raftd has never stored a key, so the export would write nothing and"
+                                    + " delete " + comparison.onlyInTarget + " from etcd")
                     .withNext("check --from; to copy from etcd, use 'raftctl import etcd'");
         }
     }

@@ -39,7 +39,7 @@ final class EtcdOptions {
             redefined.path("--cert FILE", "your certificate for etcd");
     private final Option<Path> key = redefined.path("--key FILE", "your private key for etcd");
     private final Option<String> user =
-            redefined.text("--user NAME", "etcd's user; the password is in ETCDCTL_PASSWORD");
+            redefined.text("--user NAME", "etcd user; set the password in ETCDCTL_PASSWORD");
 
     EtcdOptions(String verb) {
         this.verb = verb;

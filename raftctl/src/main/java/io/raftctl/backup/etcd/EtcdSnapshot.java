@@ -153,7 +153,7 @@ final class EtcdSnapshot implements KeySource {
         StoredLease lease = parse(StoredLease.parser(), value, place);
         long seconds = lease.getTtlSeconds();
         if (lease.getId() == 0 || seconds < 1 || seconds > MvccCommand.MAX_TTL_MS / 1000) {
-            throw file.damaged(place.offset(), "the lease is not valid");
+            throw file.damaged(place.offset(), "the lease has an invalid id or TTL");
         }
         leases.put(lease.getId(), seconds * 1000);
     }

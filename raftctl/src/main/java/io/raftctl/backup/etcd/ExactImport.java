@@ -152,8 +152,8 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
     private List<String> notes(long revision, AccountList present, @Nullable AccountList accounts) {
         List<String> notes = new ArrayList<>();
         if (revision > source.revision()) {
-            notes.add("raftd is at revision " + revision + ", because revisions never decrease;"
-                    + " watchers have to read their keys again");
+            notes.add("raftd is at revision " + revision + ", ahead of etcd, because raftd's"
+                    + " revision cannot decrease; watchers must read their keys again");
         }
         if (accounts == null && !EtcdAccounts.isEmpty(source.accounts())) {
             notes.add("warning: the import leaves out etcd's "
@@ -167,8 +167,8 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
                     + EtcdAccounts.count(present));
         }
         if (accounts != null && accounts.getEnabled() && !present.getEnabled()) {
-            notes.add("With authentication on, raftctl needs a login too: set RAFTCTL_USER and"
-                    + " RAFTCTL_PASSWORD");
+            notes.add("The import enables authentication, so raftctl must log in too: set"
+                    + " RAFTCTL_USER and RAFTCTL_PASSWORD");
         }
         return notes;
     }

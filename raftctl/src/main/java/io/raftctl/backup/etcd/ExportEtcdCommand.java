@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
 final class ExportEtcdCommand extends Verb {
     private final EtcdOptions options = new EtcdOptions("export");
     private final Value<String> prefix = syntax.text(
-                    "--prefix PREFIX", "copy and delete only the keys with this prefix")
+                    "--prefix PREFIX", "limit the export to keys with this prefix")
             .narrowing()
             .orElse("");
     private final Flag insecure = SharedOptions.insecure(syntax);
@@ -32,11 +32,12 @@ final class ExportEtcdCommand extends Verb {
         super(Effect.CHANGES_KEYS, """
                 Copy raftd's keys and leases to a running etcd
                 Writes the keys that differ, deletes those that only etcd has, and asks for
-                confirmation before it overwrites or deletes. Refuses an etcd whose revision is
-                lower than raftd's, and says how to raise it. Stop the writes to raftd
-                first. --endpoints, --cacert, --cert, --key and --user refer to etcd. --from, --tls
-                and --context refer to raftd.
-                Exit code 11: raftd has changed meanwhile, or the export has stopped partway.
+                confirmation before it overwrites or deletes. Stop all writes to raftd first.
+                If etcd's revision is lower than raftd's, the command exports nothing, and explains
+                how to raise etcd's revision.
+                --endpoints, --cacert, --cert, --key and --user refer to etcd. --from, --tls and
+                --context refer to raftd.
+                Exit code 11: raftd's data changed during the export, or the export stopped partway.
                 $ raftctl export etcd --endpoints 127.0.0.1:2379 --dry-run
                 $ raftctl export etcd --endpoints etcd1:2379 --cacert ca.pem --from node1:7001
                 """);

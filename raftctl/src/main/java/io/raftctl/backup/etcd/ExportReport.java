@@ -39,7 +39,8 @@ record ExportReport(
     @Override
     public void text(TextPage page) {
         if (dryRun) {
-            page.line("Compared with revision " + revision + " of raftd; nothing changed");
+            page.line("Compared etcd with revision " + revision
+                    + " of raftd; nothing was exported");
             before.lines().forEach(page::line);
             return;
         }
@@ -57,7 +58,7 @@ record ExportReport(
             notes.add("Left out " + before.expired + " whose lease has expired or was revoked");
         }
         if (!compacted) {
-            notes.add("warning: etcd keeps its history, which includes changes that were"
+            notes.add("warning: etcd's history was not compacted, and includes changes that were"
                     + " never made in raftd");
             notes.add("  next: restart the clients that watch these keys");
         }

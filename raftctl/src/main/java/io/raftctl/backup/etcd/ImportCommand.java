@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class ImportCommand extends VerbGroup {
     public ImportCommand() {
         super("""
-                Copy the data of etcd
+                Copy data from etcd
                 To import a file written by 'raftctl kv export', use 'raftctl kv import'.
                 $ raftctl import etcd --endpoints 127.0.0.1:2379
                 """);

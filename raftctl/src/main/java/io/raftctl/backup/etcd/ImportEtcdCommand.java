@@ -29,18 +29,20 @@ import picocli.CommandLine.Model.CommandSpec;
 final class ImportEtcdCommand extends Verb {
     private static final String START_AGAIN =
             "import into a new cluster, with empty data directories";
-    private static final String AS_ROOT = "use a --user with the role root, or a backup in --file";
+    private static final String AS_ROOT =
+            "use a --user that has the root role, or import a backup with --file";
 
     private final EtcdOptions options = new EtcdOptions("import");
     private final Option<Path> file = syntax.path("--file FILE", """
-            read an etcd backup, or etcd's file member/snap/db, or - for stdin
+            import from an etcd backup or from etcd's member/snap/db file; use - for stdin
             """);
     private final Value<String> prefix = syntax.text(
                     "--prefix PREFIX", "merge only the keys with this prefix")
             .narrowing()
             .orElse("");
     private final Flag merge =
-            syntax.flag("--merge", "always merge, and keep everything that exists only in raftd");
+            syntax.flag("--merge", "merge even if an exact copy is possible, and keep everything"
+                    + " that exists only in raftd");
     private final Flag insecure = SharedOptions.insecure(syntax);
     private final Flag force = syntax.flag("--force", """
             in a merge, also overwrite keys that are attached to a different lease
@@ -50,19 +52,22 @@ final class ImportEtcdCommand extends Verb {
 
     ImportEtcdCommand() {
         super(Effect.CHANGES_KEYS, """
-                Copy the data of a running etcd, or of its backup
-                If no client has written to raftd, it gets an exact copy, with the revisions, leases
-                and users. This copy replaces any earlier import. Otherwise etcd's keys and leases
-                are merged with raftd's, and the keys get new revisions. Asks for confirmation
-                before it replaces anything. Stop the writes to etcd first, because later writes are
-                not copied. --endpoints, --cacert, --cert, --key and --user refer to etcd. --to,
-                --tls and --context refer to raftd.
+                Copy data from a running etcd or from an etcd backup
+                If no client has written to raftd, the command makes an exact copy, including
+                revisions, leases and users. This copy replaces any earlier import. Otherwise the
+                command merges etcd's keys and leases with raftd's, and the keys get new revisions.
+                The command asks for confirmation before it replaces anything. Stop all writes to
+                etcd first, because later writes are not copied.
+                --endpoints, --cacert, --cert, --key and --user refer to etcd. --to, --tls and
+                --context refer to raftd.
                 Exit code 6: a merge would keep previously imported keys or users that etcd no
-                longer has (add --merge to allow this). Or the merge must raise raftd's revision,
-                and you are not an admin.
-                Exit code 11: the copy may be incomplete. Either etcd changed during the copy
-                (normal in a rehearsal) or stopped answering, or the file is not a backup and may
-                lack the last writes, or a merge skipped a key that a client of raftd may own.
+                longer has (add --merge to allow this). The code is also 6 if the merge must raise
+                raftd's revision and you are not an admin.
+                Exit code 11: the copy may be incomplete, for one of these reasons:
+                  - etcd's data changed during the copy, which is normal in a rehearsal.
+                  - etcd stopped answering.
+                  - The file is not a backup, and may be missing the latest writes.
+                  - A merge skipped a key that is attached to a different lease in raftd.
                 $ raftctl import etcd --endpoints 127.0.0.1:2379 --dry-run
                 $ raftctl import etcd --endpoints etcd1:2379 --cacert ca.pem --to node1:7001
                 $ raftctl import etcd --file backup.db
@@ -116,7 +121,8 @@ final class ImportEtcdCommand extends Verb {
 
     private ImportReport fromFile(Path path) {
         if (options.isGiven()) {
-            throw Failure.usage("--file cannot be used with the options for a running etcd")
+            throw Failure.usage("--file cannot be used with --endpoints, --cacert, --cert, --key"
+                            + " or --user, which refer to a running etcd")
                     .withNext("specify raftd's nodes with --to, and its certificates with --tls");
         }
         if (InputFile.isStream(path) && globals().console().isTerminal("STDIN")) {
@@ -132,7 +138,8 @@ final class ImportEtcdCommand extends Verb {
             if (snapshot.lacksMetaPage()) {
                 globals()
                         .warn("warning: one of the two meta pages of " + input.name()
-                                + " is damaged; the other has revision " + snapshot.revision());
+                                + " is damaged; using the other one, which is at revision "
+                                + snapshot.revision());
             }
             return fromSnapshot(snapshot, snapshot, client, target, readiness(target));
         }

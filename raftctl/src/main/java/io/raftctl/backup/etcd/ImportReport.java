@@ -44,7 +44,8 @@ record ImportReport(
     @Override
     public void text(TextPage page) {
         if (dryRun) {
-            page.line("Compared with revision " + revision + " of etcd; nothing changed");
+            page.line("Compared raftd with revision " + revision
+                    + " of etcd; nothing was imported");
         } else if (written == 0 && !method.exact && !changes) {
             page.line("unchanged");
             return;
@@ -78,7 +79,7 @@ record ImportReport(
         }
         if (comparison.leftAlone.count() > 0) {
             notes.add((dryRun ? "Would skip " : "Skipped ") + comparison.leftAlone
-                    + " that a client of raftd may own");
+                    + " that raftd already has with a different lease");
         }
         notes.addAll(method.notes);
         if (dryRun) {
@@ -96,8 +97,8 @@ record ImportReport(
         if (comparison.leftAlone.count() > 0) {
             throw new Failure(
                             ErrorCode.PARTLY_DONE,
-                            "the copy was made, but is missing etcd's " + comparison.leftAlone)
-                    .withNext("if raftd has these keys only from an earlier merge,"
+                            "the import finished, but skipped " + comparison.leftAlone)
+                    .withNext("if the keys in raftd are only left over from an earlier merge,"
                             + " add --force to overwrite them");
         }
     }

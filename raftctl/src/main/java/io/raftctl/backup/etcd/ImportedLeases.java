@@ -69,7 +69,9 @@ final class ImportedLeases implements AutoCloseable {
         if (Failure.check(outcome).response().getLeases().getLeasesList().stream()
                 .anyMatch(existing -> existing.getTtlMs() != lease.ttlMs)) {
             String name = Long.toHexString(lease.id);
-            throw new Failure(ErrorCode.REFUSED, "raftd has a different lease with the id " + name)
+            throw new Failure(
+                            ErrorCode.REFUSED,
+                            "lease " + name + " already exists in raftd with a different TTL")
                     .withNext(
                             "revoke the lease in either cluster, for example: etcdctl lease revoke "
                                     + name);

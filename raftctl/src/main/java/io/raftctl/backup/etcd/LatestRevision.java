@@ -23,11 +23,10 @@ record LatestRevision(@Nullable Long revision, @Nullable Advice doubt) {
             return new LatestRevision(
                     file.revision(),
                     Advice.of(
-                            "the file is not a backup, and may be missing the latest"
-                                    + " writes unless etcd"
-                                    + " stopped cleanly",
-                            "for a complete copy, start etcd on its data directory, and import with"
-                                    + " --endpoints, or from a file written by 'etcdctl"
+                            "the file is not a backup: if etcd did not shut down cleanly, the"
+                                    + " latest writes may be missing",
+                            "for a complete copy, start etcd on its data directory; then import"
+                                    + " with --endpoints, or import a backup made with 'etcdctl"
                                     + " snapshot save'"));
         }
         return of(etcd, copied, "etcd", "import");

@@ -95,11 +95,12 @@ record MergingImport(
         if (!target.canAdvance()) {
             throw new Failure(
                             ErrorCode.REFUSED,
-                            "raftd's revision " + from + " is below etcd's " + source.revision()
+                            "raftd's revision " + from + " is below etcd's revision "
+                                    + source.revision()
                                     + ", and only an admin of raftd can raise it")
                     .unchanged()
-                    .withDetails(List.of("clients that remember a revision would miss changes,"
-                            + " and lock tokens would repeat"))
+                    .withDetails(List.of("at the lower revision, resumed watches would miss"
+                            + " changes, and locks would reuse fencing tokens"))
                     .withNext("run this command again as an admin of raftd");
         }
     }
@@ -108,8 +109,8 @@ record MergingImport(
     private String raiseRevision(long from) {
         target.advance(source.revision());
         globals.invocation().changed();
-        return "Raised raftd's revision from " + from + " to etcd's " + source.revision()
-                + ", which emptied raftd's history";
+        return "Raised raftd's revision from " + from + " to " + source.revision()
+                + " to match etcd, and cleared raftd's history";
     }
 
     private void checkStaysProtected() {
@@ -118,11 +119,11 @@ record MergingImport(
                             ErrorCode.REFUSED,
                             "etcd requires passwords, but raftd has authentication disabled")
                     .unchanged()
-                    .withDetails(List.of("the import must merge, because " + reason
-                            + ", and a merge leaves out the users"))
+                    .withDetails(List.of("a merge does not copy etcd's users, and this import"
+                            + " is a merge because " + reason))
                     .withNext(
                             Step.of("add users to raftd, and then:").command("auth", "enable"),
-                            Step.note("or add --insecure to import the keys without passwords"));
+                            Step.note("or add --insecure to leave the keys unprotected in raftd"));
         }
     }
 
@@ -133,7 +134,7 @@ record MergingImport(
         return List.of(
                 "warning: a merge does not copy etcd's users and roles, so "
                         + (target.isProtected()
-                                ? "only raftd's own rules protect the keys"
+                                ? "only raftd's own permissions protect the keys"
                                 : "the keys are open to every client of raftd"),
                 "  next: add the users and roles to raftd, and turn authentication on");
     }

@@ -35,10 +35,12 @@ record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) imple
         List<String> lines = new ArrayList<>();
         lines.add(recovery.node()
                 + (createsCluster()
-                        ? " becomes the only member of a new cluster, with its log up to index "
+                        ? " will become the only member of a new cluster, and keep its log up to"
+                                + " index "
                                 + chosen.lastIndex()
-                        : " needs an empty directory to join the new cluster of " + chosen.id()));
-        lines.add("Its old data moves to " + recovery.backup() + "; nothing is deleted");
+                        : " needs an empty data directory to join the new cluster created on "
+                                + chosen.id()));
+        lines.add("Its old data will be moved to " + recovery.backup() + "; nothing is deleted");
         if (createsCluster() && chosen.damaged() && plan.mayHaveLost()) {
             lines.add(chosen.id() + " is damaged: acknowledged writes after index "
                     + chosen.lastIndex() + " may be lost");

@@ -40,7 +40,7 @@ record PlanDocument(RecoveryPlan plan, String cluster, Path file) implements Doc
         Survivor chosen = plan.chosen();
         page.line("");
         page.line(plan.arithmetic() + missing());
-        page.line("Kept      everything on " + chosen.node() + " up to index " + chosen.lastIndex()
+        page.line("Will keep everything on " + chosen.node() + " up to index " + chosen.lastIndex()
                 + " (" + time(chosen) + "), acknowledged or not");
         lost(page);
         next(page);
@@ -76,7 +76,7 @@ record PlanDocument(RecoveryPlan plan, String cluster, Path file) implements Doc
 
     private void lost(TextPage page) {
         if (!plan.mayHaveLost()) {
-            page.line("No acknowledged write is lost: every quorum included a survivor");
+            page.line("No acknowledged write is lost: every quorum included a surviving node");
             return;
         }
         List<String> reasons = new ArrayList<>();

@@ -116,7 +116,7 @@ final class RecoverApply implements AutoCloseable {
             if (plan.chooses(survivor(movedIdentity()))) {
                 throw new DirectoryException(
                         ErrorCode.NOT_FOUND,
-                        dataDir + " contains no node; its old data is in " + backup(),
+                        dataDir + " contains no node data; the old data was moved to " + backup(),
                         "move the old data back, then run this command again");
             }
         } else if (identity != null && isApplied(identity)) {
@@ -141,8 +141,8 @@ final class RecoverApply implements AutoCloseable {
         if (needed > files.freeBytes()) {
             throw new DirectoryException(
                     ErrorCode.REFUSED,
-                    dataDir + " does not have enough space for " + Phrases.size(needed)
-                            + " of old data from other disks",
+                    dataDir + " does not have enough free space for a copy of "
+                            + Phrases.size(needed) + " of old data that is on other disks",
                     "free that much space, or copy the directory to a larger disk with"
                             + " cp -aL, and use the copy");
         }

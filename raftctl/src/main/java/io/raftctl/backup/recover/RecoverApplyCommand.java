@@ -20,7 +20,7 @@ final class RecoverApplyCommand extends Verb {
                     "PLAN", "file written by 'recover plan', or - for stdin")
             .required();
     private final Value<Path> directory = SharedOptions.dataDirectory(
-                    syntax, "the data directory of a survivor")
+                    syntax, "the data directory of a surviving node")
             .required();
     private final Flag dryRun = SharedOptions.dryRun(syntax);
 
@@ -64,7 +64,7 @@ final class RecoverApplyCommand extends Verb {
             }
             print(document);
             if (recovery.action() == Action.NOTHING && !globals().format().isJson()) {
-                globals().say("The plan has been applied to " + recovery.node() + " already");
+                globals().say("The plan has already been applied to " + recovery.node());
             }
         }
     }

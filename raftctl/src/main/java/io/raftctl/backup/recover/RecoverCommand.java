@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class RecoverCommand extends VerbGroup {
     public RecoverCommand() {
         super("""
-                Start again after a quorum is lost for good
+                Recover from a permanent loss of quorum
                 Creates a new cluster from the nodes that are left. Stop those nodes first.
                 Run 'survey' on each of them, and copy the surveys to one host.
                 Run 'plan' there, copy the plan to each node, and run 'apply' on each node.

@@ -82,7 +82,7 @@ class EtcdLibrariesIT {
                                 .backup());
                 Ended merged = daemons.inside("import", "etcd", "--file", etcd.toString(), "--yes");
                 assertThat(merged.exit()).isEqualTo(11);
-                assertThat(merged.err()).contains("is missing etcd's 1 key ('/locks/job')");
+                assertThat(merged.err()).contains("but skipped 1 key ('/locks/job')");
                 client.fenced(ours).put("/plain", "still the holder");
 
                 daemons.look("snapshot", "save", later);

@@ -191,7 +191,7 @@ class ImportEtcdIT {
             daemons.look("kv", "put", "extra", "mine");
 
             assertThat(run(from + " --dry-run --prefix app/").out()).isEqualTo("""
-                    Compared with revision 308 of etcd; nothing changed
+                    Compared raftd with revision 308 of etcd; nothing was imported
                     Equal:          0 keys
                     Different:      1 key ('app/7')
                     Only in etcd:   299 keys ('app/0' and 298 more)
@@ -211,7 +211,7 @@ class ImportEtcdIT {
                     Only in raftd:  1 key ('extra')
                     """, """
                     The keys get new revisions and versions, because clients have written to raftd
-                    Raised raftd's revision from 3 to etcd's 308, which emptied raftd's history
+                    Raised raftd's revision from 3 to 308 to match etcd, and cleared raftd's history
                     """));
             daemons.look("kv", "del", "extra");
             assertThat(contents(raftd).equals(contents(etcd))).isTrue();
@@ -407,7 +407,7 @@ class ImportEtcdIT {
             assertFailed(
                     source.inside("export", "etcd", "--endpoints", daemons.endpoints(), "--yes"),
                     6,
-                    "would only delete etcd's 307 keys");
+                    "would write nothing and delete 307 keys");
 
             // The old store has an equal key, an outdated one, and the lock's queue the other way.
             SampleDatabase old = new SampleDatabase(1).lease(0xaa, 600).lease(0xbb, 600);
@@ -468,7 +468,7 @@ class ImportEtcdIT {
                 .contains("REFUSED", "requires passwords", "--insecure");
         assertThat(Launchers.inside(login, List.of((export + " --insecure").split(" ")))
                         .err())
-                .contains("etcd has authentication disabled", "etcd keeps its history");
+                .contains("etcd has authentication disabled", "history was not compacted");
         assertThat(source.inside("kv", "get", "app/leased").out()).isEqualTo("alive\n");
     }
 
@@ -548,7 +548,7 @@ class ImportEtcdIT {
         Ended shop = Launchers.inside(
                 environment, List.of(("import etcd --user shop --prefix app/ " + from).split(" ")));
         assertThat(shop.out()).as(shop.err()).isEqualTo("unchanged\n");
-        assertThat(shop.err()).contains("only raftd's own rules protect the keys");
+        assertThat(shop.err()).contains("only raftd's own permissions protect the keys");
 
         environment.put("ETCDCTL_PASSWORD", "secret");
         Ended root = Launchers.inside(

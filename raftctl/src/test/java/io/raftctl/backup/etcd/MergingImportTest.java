@@ -99,7 +99,8 @@ class MergingImportTest {
 
         for (Cli.Result result : List.of(merge("--dry-run"), merge())) {
             assertThat(result.exit()).isEqualTo(6);
-            assertThat(result.err()).contains("revision 100 is below etcd's 102", "as an admin");
+            assertThat(result.err())
+                    .contains("revision 100 is below etcd's revision 102", "as an admin");
         }
         assertThat(storedKeys()).isEmpty();
     }
@@ -120,7 +121,7 @@ class MergingImportTest {
         for (int run = 0; run < 2; run++) {
             Cli.Result result = merge("--yes");
             assertThat(result.exit()).isEqualTo(ErrorCode.PARTLY_DONE.exit());
-            assertThat(result.err()).contains("is missing etcd's 1 key ('leader')", "--force");
+            assertThat(result.err()).contains("but skipped 1 key ('leader')", "--force");
             assertThat(storedKeys()).containsExactly("leader", "plain");
         }
     }

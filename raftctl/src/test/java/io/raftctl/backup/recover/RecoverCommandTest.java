@@ -230,7 +230,7 @@ class RecoverCommandTest {
         assertThat(planned.out())
                 .contains(
                         "; n2 and n3 are missing; n1 is damaged\n",
-                        "Kept      everything on n1 up to index " + intact + " (",
+                        "Will keep everything on n1 up to index " + intact + " (",
                         "May lose  newer writes: n1 may be missing entries that it once"
                                 + " acknowledged\n",
                         "  log/00000000000000000001.log: offset ");
@@ -342,7 +342,7 @@ class RecoverCommandTest {
                         "NODE  STATE   LAST-INDEX  TERM  LAST-ENTRY",
                         "n1    intact  40          1     2023-11-14 22:13:20Z",
                         "1 of 3 voters is left, 2 are needed; n2 and n3 are missing",
-                        "Kept      everything on n1 up to index 40 (2023-11-14 22:13:20Z),"
+                        "Will keep everything on n1 up to index 40 (2023-11-14 22:13:20Z),"
                                 + " acknowledged or not",
                         "May lose  newer writes that n2 and n3 acknowledged without n1");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(plan)))
@@ -372,7 +372,7 @@ class RecoverCommandTest {
         Result result = apply(plan, n1, "--yes");
         assertThat(result.exit()).as("%s", result).isZero();
         assertThat(result.err())
-                .contains("n1 becomes the only member of a new cluster", "up to index 40");
+                .contains("n1 will become the only member", "up to index 40");
         assertThat(result.out())
                 .contains(
                         "  next: raftd --id n1 --listen 127.0.0.1:7001 --data " + n1,

@@ -87,7 +87,7 @@ class RecoveryFilesTest {
                         assertThat(plan(copy).err()).contains("everything on n1 up to index 40"));
         assertThat(copies(plan))
                 .allSatisfy(copy ->
-                        assertThat(apply(copy).out()).contains("with its log up to index 40"));
+                        assertThat(apply(copy).out()).contains("keep its log up to index 40"));
     }
 
     @Test
