@@ -218,7 +218,7 @@ public final class ConnectionOptions {
         ClusterContext cluster = settings.context();
         if (cluster == null) {
             throw Failure.usage(path + " does not contain a node address")
-                    .withNext("set listen in that file");
+                    .withNext("add a 'listen' setting to that file");
         }
         if (contexts().isExplicit()) {
             throw Failure.usage("--config and --context cannot be used together")

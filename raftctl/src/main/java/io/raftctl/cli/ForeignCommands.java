@@ -25,10 +25,10 @@ final class ForeignCommands {
      * only a line with exactly one argument, and its verb may be one of ours that takes no node.
      */
     private static final String TABLE = """
-        get nodes                   ?> raftctl member list | for the key: raftctl kv get nodes
-        get members                 ?> raftctl member list | for the key: raftctl kv get members
-        get events                  ?> raftctl events | for the key: raftctl kv get events
-        get pods                    ?> raftctl status | for the key: raftctl kv get pods
+        get nodes                   ?> raftctl member list | to read a key: raftctl kv get nodes
+        get members                 ?> raftctl member list | to read a key: raftctl kv get members
+        get events                  ?> raftctl events | to read a key: raftctl kv get events
+        get pods                    ?> raftctl status | to read a key: raftctl kv get pods
         get, cat                    => kv get
         delete member, delete node  ?> raftctl member remove {ID}
         put, set, kv set            => kv put

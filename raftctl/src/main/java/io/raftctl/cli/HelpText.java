@@ -18,7 +18,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 /** Lays out the help of a command for a terminal of 80 columns. */
 public final class HelpText {
     private static final int WIDTH = 80;
-    private static final String GLOBAL_OPTIONS = "Options of every command:";
+    private static final String GLOBAL_OPTIONS = "Global options:";
 
     private final StringBuilder text = new StringBuilder();
     private final CommandSpec spec;
@@ -186,7 +186,7 @@ public final class HelpText {
         options(
                 "Options:",
                 ownOptions(spec).filter(option -> option.group() == null).toList());
-        paragraph(List.of("For the options of every command, see raftctl help options."));
+        paragraph(List.of("For the global options, see raftctl help options."));
         paragraph(List.of("Examples:"));
         examples(spec).forEach(example -> text.append("  ").append(example).append('\n'));
     }

@@ -83,7 +83,8 @@ public final class LockFence {
 
     /** Declares {@code --no-fence}, which every verb that writes keys has. */
     void declareOption(Syntax syntax) {
-        off = syntax.flag("--no-fence", "under raftctl lock, write even if the lock has been lost");
+        off = syntax.flag(
+                "--no-fence", "when run by 'raftctl lock', write even if the lock has been lost");
     }
 
     /** Fences the client's writes of keys, which then throw if the lock is lost. */
@@ -220,7 +221,7 @@ public final class LockFence {
         } catch (IllegalArgumentException e) {
             throw Failure.usage("the environment variables of lock '" + lock + "' are invalid")
                     .withDetails(List.of("RAFTCTL_LOCK_TOKEN=" + token, VARIABLE + "=" + place))
-                    .withNext("keep the values that raftctl lock set, or add --no-fence");
+                    .withNext("do not change these variables, or add --no-fence");
         }
     }
 

@@ -79,7 +79,8 @@ public final class LoginOptions {
     public Map<String, Object> asSettings() {
         if (user.get() == null || user.get().isEmpty()) {
             if (file() != null) {
-                throw Failure.usage("a password is set, but no user").withNext("--user NAME");
+                throw Failure.usage("a password was specified without a user name")
+                        .withNext("--user NAME");
             }
             return Map.of();
         }
@@ -160,7 +161,8 @@ public final class LoginOptions {
         String name = name();
         if (name == null) {
             if (user.get() == null ? file() != null : user.get().startsWith(":")) {
-                throw Failure.usage("a password is set, but no user").withNext("--user NAME");
+                throw Failure.usage("a password was specified without a user name")
+                        .withNext("--user NAME");
             }
             return null;
         }

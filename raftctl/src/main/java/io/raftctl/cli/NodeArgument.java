@@ -24,7 +24,7 @@ public final class NodeArgument {
     public NodeArgument(Syntax syntax, String fallback, String more) {
         parameter =
                 syntax.text("ID", "id or address of the node (default: " + fallback + ")" + more);
-        option = SharedOptions.node(syntax, "another way to pass ID");
+        option = SharedOptions.node(syntax, "same as the ID argument");
     }
 
     /** Returns the positional parameter unchecked, or null if there is none or also a --node. */

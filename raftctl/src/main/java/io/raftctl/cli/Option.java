@@ -148,7 +148,8 @@ public final class Option<T> {
             // Without the option, the verb covers everything, so --force is not needed.
             throw Failure.usage(names.getLast() + " is empty")
                     .unchanged()
-                    .withNext("give it a value, or omit " + names.getLast() + " to set no limit");
+                    .withNext("give it a value, or omit " + names.getLast()
+                            + " to include everything");
         }
     }
 

@@ -231,7 +231,7 @@ class PointInTimeIT {
                         "Now    6 keys",
                         "After  6 keys",
                         "2 created, 2 replaced, 2 deleted, in one atomic write",
-                        "which a running client may own): 1 key ('app/lock')");
+                        "that a client may still be using): 1 key ('app/lock')");
         JsonObject restored = cluster.look(restore);
         assertThat(restored.get("skippedKeys").getAsLong()).isZero();
         assertThat(restored.get("kept").toString()).contains("app/lock").doesNotContain("app/held");

@@ -73,9 +73,9 @@ class SnapshotFromFileIT {
         LiveNode joiner = cluster.join("n4");
         assertThat(cluster.inside("snapshot", "install", "n4", "--from", seed, "--dry-run")
                         .out())
-                .contains("will send it only the log after index");
+                .contains("will then send only the log entries after index");
         Ended kept = cluster.inside("snapshot", "install", "n4", "--from", seed);
-        assertThat(kept.out()).as(kept.err()).contains("until it joins the cluster");
+        assertThat(kept.out()).as(kept.err()).contains("will install it after joining");
         joiner.kill();
         joiner.start();
         cluster.look("member", "add", "n4", joiner.address());

@@ -127,7 +127,7 @@ class SnapshotRepairIT {
         assertThat(cluster.ctl("health").out()).contains("have different data");
         cluster.succeed("leader", "transfer", follower);
         assertThat(cluster.ctl("snapshot", "install", leader, "--force").err())
-                .contains("copy may be the wrong one");
+                .contains("leader's data may be wrong");
         cluster.succeed("leader", "transfer", leader);
 
         cluster.succeed("snapshot", "install", follower, "--force");

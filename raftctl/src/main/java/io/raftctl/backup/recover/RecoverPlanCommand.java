@@ -46,10 +46,9 @@ final class RecoverPlanCommand extends Verb {
 
     RecoverPlanCommand() {
         super(Effect.ADJUSTS_LOCAL, """
-                Choose a survivor and show what is lost
+                Choose a survivor and show what would be lost
                 Chooses the node with the newest log and writes a plan. No node is changed.
-                To lose as few writes as possible, pass a survey of every survivor (every node that
-                is left).
+                To lose as few writes as possible, pass a survey of every surviving node.
                 Include damaged nodes, because the log entries before the damage can be used.
                 You may reformat the JSON of a survey, but you must not change its values.
                 Exit code 6: a quorum is still intact, or no node is usable, or the surveys come

@@ -18,7 +18,7 @@ final class RecoverSurveyCommand extends Verb {
 
     RecoverSurveyCommand() {
         super(Effect.READS_LOCAL, """
-                Record what a stopped node still has
+                Summarize a stopped node's surviving data
                 Prints one JSON document with a checksum. Save it for 'raftctl recover plan'.
                 Verifies the whole data directory and changes nothing.
                 If the node's data is damaged, the survey covers the part before the damage. The
@@ -39,7 +39,7 @@ final class RecoverSurveyCommand extends Verb {
         if (survivor.damaged()) {
             throw new Failure(
                             ErrorCode.CORRUPT,
-                            survivor.node() + " is damaged; the survey covers its intact part")
+                            survivor.node() + " is damaged; the survey covers only its intact data")
                     .withDetails(survivor.damage())
                     .withNext("pass this survey to raftctl recover plan, along with any others");
         }

@@ -154,7 +154,7 @@ record RecoveryPlan(
                     .toList();
             throw new Failure(
                             ErrorCode.REFUSED,
-                            halves.getFirst().share("voter") + "intact, which is a quorum")
+                            halves.getFirst().share("voter") + "intact, so the quorum is not lost")
                     .withNext("start " + Phrases.and(intact) + " instead of recovering");
         }
     }

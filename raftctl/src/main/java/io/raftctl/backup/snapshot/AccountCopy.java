@@ -88,13 +88,14 @@ final class AccountCopy {
         try (ClusterClient admin = globals.clients().as(login)) {
             try {
                 if (!Store.of(admin).accounts().getEnabled()) {
-                    throw new Failure(ErrorCode.FAILED, "authentication is still off")
+                    throw new Failure(ErrorCode.FAILED, "could not turn authentication on")
                             .withNext("run this command again");
                 }
                 return restore.apply(admin);
             } catch (Failure e) {
                 throw e.then(Step.note(
-                        "the cluster now has the backup's users; log in as one with --user"));
+                        "the cluster now has the backup's users; log in as one of them"
+                                + " with --user"));
             } finally {
                 deleteTemporaryUser(admin);
             }
@@ -127,7 +128,7 @@ final class AccountCopy {
     private void deleteTemporaryUser(ClusterClient admin) {
         boolean interrupted = Thread.interrupted();
         if (!send(admin, change(Action.DELETE_USER).setUser(TEMPORARY_USER)).ok()) {
-            globals.warn("A temporary user may remain; delete it with: "
+            globals.warn("The restore may have left its temporary user behind; delete it with: "
                     + SuggestedCommands.of(globals)
                             .address(Step.run("user", "delete", TEMPORARY_USER)));
         }

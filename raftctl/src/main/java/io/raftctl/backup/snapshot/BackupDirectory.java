@@ -140,7 +140,7 @@ final class BackupDirectory {
     private static boolean isGood(Path file, ByteMeters meters, Consumer<String> warn) {
         String error = SavedBackup.read(file, meters).error();
         if (error != null) {
-            warn.accept(error + "; it does not count as a backup");
+            warn.accept(error + "; this file does not count as a backup");
         }
         return error == null;
     }

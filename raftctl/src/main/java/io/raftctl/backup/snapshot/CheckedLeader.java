@@ -83,8 +83,8 @@ final class CheckedLeader {
         String doubt = doubt(view);
         return doubt == null
                 ? null
-                : "The data of the leader " + name + doubt
-                        + ", so the leader's copy may be the wrong one.";
+                : "The data on the leader " + name + doubt
+                        + ", so the leader's data may be wrong.";
     }
 
     private ClusterView awaitLeader() {
@@ -111,12 +111,12 @@ final class CheckedLeader {
                 .toList();
         List<String> contradicting = others.stream().filter(this::differs).toList();
         if (!contradicting.isEmpty()) {
-            return " also differs from that of " + Phrases.and(contradicting);
+            return " differs from the data on " + Phrases.and(contradicting);
         }
         if (!differs(member) || others.stream().anyMatch(this::isCompared)) {
             return null;
         }
-        return " differs from that of " + member + " and cannot be compared with that of "
+        return " differs from the data on " + member + " and cannot be checked against "
                 + (others.isEmpty() ? "a third member" : Phrases.or(others));
     }
 

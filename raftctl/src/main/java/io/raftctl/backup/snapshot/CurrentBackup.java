@@ -166,7 +166,7 @@ final class CurrentBackup {
                                     + " was corrupted while being written to disk; nothing was"
                                     + " saved")
                     .withDetails(e.details())
-                    .withNext("check that disk, and save to another one"));
+                    .withNext("check the disk, and save the backup to a different disk"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

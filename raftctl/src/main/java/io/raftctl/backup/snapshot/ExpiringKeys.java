@@ -90,8 +90,8 @@ final class ExpiringKeys {
             return pass;
         } catch (CodedException e) {
             throw Job.partlyDone(
-                    "the restore stopped after the permanent keys and " + writes.changes()
-                            + " of the expiring ones",
+                    "the restore stopped partway: it restored all permanent keys, but only "
+                            + writes.changes() + " of the expiring keys",
                     Failure.of(e));
         }
     }

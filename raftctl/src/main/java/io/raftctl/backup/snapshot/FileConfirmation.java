@@ -54,7 +54,9 @@ final class FileConfirmation {
     void require(ClusterView view) {
         NodeView asked = view.leaderNode();
         if (asked == null) {
-            throw new Failure(ErrorCode.NO_LEADER, "there is no leader to confirm " + file.name())
+            throw new Failure(
+                            ErrorCode.NO_LEADER,
+                            "there is no leader to confirm that " + file.name() + " is usable")
                     .withNext(Step.run("doctor"));
         }
         if (file.whyUnfit() != null) {
@@ -90,8 +92,8 @@ final class FileConfirmation {
             throw new Failure(
                             ErrorCode.REFUSED,
                             "the leader " + asked.name()
-                                    + " cannot confirm a file, because its raftd"
-                                    + " is older than 2.1.0")
+                                    + " cannot check the snapshot file, because it runs a raftd"
+                                    + " version older than 2.1.0")
                     .withNext(
                             Step.of("upgrade " + asked.name()),
                             Step.note("or transfer leadership to an upgraded node:")

@@ -122,8 +122,8 @@ record FileInstall(
     private void printPlan(String node, @Nullable String leader, boolean needed) {
         SnapshotInfo info = file.info();
         String line = node + " will receive " + file.name() + " (" + Phrases.size(info.getBytes())
-                + "), and " + leader + " will send it only the log after index " + info.getIndex()
-                + ".";
+                + "), and " + leader + " will then send only the log entries after index "
+                + info.getIndex() + ".";
         globals.output()
                 .print(SnapshotInstallCommand.plan(
                         List.of(needed ? line : "unchanged"), node, needed, leader, null));

@@ -117,7 +117,7 @@ final class FileUpload {
         Failure failure = Failure.of(answer);
         return answer.code() == ErrorCode.BUSY
                 ? failure.withDetails(List.of(target.name
-                        + " cannot check passwords while it is behind,"
+                        + " cannot check passwords until it has caught up,"
                         + " so use an admin's certificate"))
                 : failure;
     }
@@ -135,7 +135,7 @@ final class FileUpload {
         }
         String lack = status.getBytes() < size
                 ? " has stopped accepting the upload"
-                : " has received the file, but no leader has confirmed the file yet";
+                : " has received the file, but no leader has confirmed yet that it is usable";
         job.check(new Failure(ErrorCode.WAIT_TIMED_OUT, target.name + lack));
     }
 
@@ -153,8 +153,8 @@ final class FileUpload {
             throw new Failure(
                             ErrorCode.REFUSED,
                             target.name
-                                    + " cannot install a file, because its raftd"
-                                    + " is older than 2.1.0")
+                                    + " cannot install a snapshot from a file, because it runs a"
+                                    + " raftd version older than 2.1.0")
                     .withNext(
                             "upgrade " + target.name + ", or let the leader send its own snapshot");
         }

@@ -18,9 +18,9 @@ record LeftOut(String node, long index, long entries) {
 
     void warn(Globals globals) {
         if (entries > 0) {
-            globals.warn("Left out: " + Phrases.count(entries, "later entry", "later entries")
-                    + " that " + node + " does not know to be committed (index " + (index + 1)
-                    + (entries > 1 ? " to " + (index + entries) : "") + ")");
+            globals.warn("The backup omits " + Phrases.count(entries, "log entry", "log entries")
+                    + " that " + node + " has stored but not yet seen committed (index "
+                    + (index + 1) + (entries > 1 ? " to " + (index + entries) : "") + ")");
         }
     }
 
@@ -30,9 +30,9 @@ record LeftOut(String node, long index, long entries) {
             throw new Failure(
                             ErrorCode.PARTLY_DONE,
                             "the backup is saved, but may be missing acknowledged writes")
-                    .withNext("keep the backup; if the node with the newest log still has"
-                            + " its files, stop"
-                            + " it and save again with --data-dir DIR");
+                    .withNext("keep this backup; if the node with the newest log still has its"
+                            + " data directory, stop that node and save another backup with"
+                            + " --data-dir DIR");
         }
     }
 

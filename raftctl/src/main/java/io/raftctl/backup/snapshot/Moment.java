@@ -28,11 +28,11 @@ final class Moment {
 
     Moment(Syntax syntax) {
         before = syntax.number("--before INDEX", """
-                save the keys as they were just before this entry of 'raftctl log show'
+                save the keys as they were just before this log index (see 'raftctl log show')
                 """);
         atText = syntax.text("--at TIME", """
-                save the keys as they were at this time, by the leader's clock, such as 10:41 (UTC),
-                19:41+09:00, -15m or 2026-01-31T12:00:00Z
+                save the keys as they were at this time, such as 10:41 (UTC), 19:41+09:00, -15m or
+                2026-01-31T12:00:00Z. The time refers to the leader's clock
                 """);
     }
 
@@ -82,8 +82,8 @@ final class Moment {
         if (before.get() != null && before.get() - 1 > lastIndex) {
             throw new Failure(
                             ErrorCode.NOT_FOUND,
-                            node + " has a commit index of only " + lastIndex + ", which is below "
-                                    + (before.get() - 1))
+                            "the backup needs the log up to index " + (before.get() - 1) + ", but "
+                                    + node + " has committed only up to index " + lastIndex)
                     .withNext(Step.of("check the index with:")
                             .command("log", "show", "--last", "10"));
         }
@@ -120,7 +120,7 @@ final class Moment {
                                 + places.size() + " places in the log")
                 .withDetails(readings)
                 .withNext(
-                        Step.of("find the mistake with:")
+                        Step.of("find the index of the first unwanted write with:")
                                 .command("log", "show", "--from", places.first(), "-o", "wide"),
                         Step.of("then use --before INDEX in place of --at"));
     }

@@ -99,7 +99,8 @@ final class OfflineRestore {
         NodeId.parse(args.id);
         Endpoint address = Endpoint.parseStored(Endpoint.parse(args.listen).toString());
         if (WILDCARDS.contains(address.host())) {
-            throw Failure.usage("other nodes cannot connect to --listen " + address)
+            throw Failure.usage("--listen " + address
+                    + " is a wildcard address, which other nodes cannot connect to")
                     .withNext("use the name or IP address of this host");
         }
         return address.toString();
@@ -127,7 +128,7 @@ final class OfflineRestore {
             page.next(advice.withReminder(List.of(
                     advice.start(args.id, args.directory)
                             + (args.config == null ? "" : " --config " + ShellWord.of(args.config)),
-                    "then for each other node, with a new, empty DIR:",
+                    "then add each remaining node, using a new, empty DIR:",
                     advice.join("ID", "HOST:PORT", "DIR"),
                     advice.add("ID", "HOST:PORT"))));
         }

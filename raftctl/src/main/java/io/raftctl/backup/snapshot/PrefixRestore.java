@@ -74,7 +74,8 @@ final class PrefixRestore {
         StateSpace space = StateSpace.of(Store.of(client));
         space.check(plan.growth());
         ChangePlan change = new ChangePlan(
-                "Restore the keys" + scope() + "? Later changes to them will be lost.",
+                "Restore the keys" + scope() + "?"
+                        + " Changes to these keys since the backup will be lost.",
                 consequences(plan));
         if (!change.confirmOrPrint(globals, dryRun, json -> json(json, plan, true))) {
             space.report(globals, plan.growth());
@@ -109,7 +110,7 @@ final class PrefixRestore {
         List<String> lines = new ArrayList<>();
         lines.add("Now    " + Phrases.count(plan.keysBefore(), "key") + scope());
         lines.add("After  " + Phrases.count(plan.keysAfter(), "key") + scope() + ", as of "
-                + Moment.clock(source.contents().timeMs()) + "; all other keys stay");
+                + Moment.clock(source.contents().timeMs()) + "; all other keys are unchanged");
         lines.add(plan.summary()
                 + (plannedWrites <= 1
                         ? ", in one atomic write"

@@ -53,18 +53,18 @@ record RestoreGuard(String file, Contents backup, boolean force, boolean insecur
         if (protects && (lost > 0 || locksOut)) {
             String harm = lost > 0
                     ? "replace " + Phrases.count(lost, "key")
-                    : "require a login from the clients";
+                    : "require a login for all clients";
             reasons.add(file + " is from another cluster, " + shortId(backup.clusterId())
                     + ", and would " + harm + " of cluster "
                     + shortId(String.valueOf(client.cluster())));
-            next.add(Step.note("check that this is the cluster and the backup that you intended"));
+            next.add(Step.note("check that you have chosen the right cluster and backup"));
             next.add(Step.note("to restore anyway, add --force"));
         }
         if (accounts.unprotected() && !insecure) {
-            reasons.add("the keys of " + file
-                    + " require a login, but would be unprotected in this cluster");
+            reasons.add(file + " is from a cluster with authentication on,"
+                    + " but its keys would be unprotected in this cluster");
             next.add(Step.of("turn authentication on first:").command("auth", "enable"));
-            next.add(Step.note("to restore them without passwords, add --insecure"));
+            next.add(Step.note("to restore the keys unprotected, add --insecure"));
         }
         if (!reasons.isEmpty()) {
             throw new Failure(ErrorCode.REFUSED, reasons.getFirst())

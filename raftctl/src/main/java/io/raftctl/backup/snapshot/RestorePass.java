@@ -194,7 +194,8 @@ final class RestorePass {
         }
         if (leftAlone.count() > 0) {
             lines.add(
-                    "Left unchanged (expiring keys, which a running client may own): " + leftAlone);
+                    "Left unchanged (expiring keys that a client may still be using): "
+                            + leftAlone);
         }
         return lines;
     }

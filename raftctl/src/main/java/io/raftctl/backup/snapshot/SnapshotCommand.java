@@ -13,7 +13,7 @@ public final class SnapshotCommand extends VerbGroup {
         super("""
                 Save and restore backups; take and install snapshots
                 Use 'save' and 'restore' for backups.
-                Nodes also keep snapshots of their own, so that they can shorten their logs.
+                Nodes also keep snapshots of their own, so that they can compact their logs.
                 Use 'take', 'list' and 'install' for the nodes' own snapshots.
                 $ raftctl snapshot save backup.snap
                 $ raftctl snapshot verify backup.snap

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code raftctl snapshot diff}: compares a backup with another one, or with the cluster. */
 final class SnapshotDiffCommand extends Verb {
     private final Value<Path> first = syntax.path("A", """
-            snapshot file, DIR/ for the newest backup there, or - for stdin
+            snapshot file, DIR/ for the newest backup in a directory, or - for stdin
             """).required();
     private final Option<Path> second =
             syntax.path("B", "another backup, in the same form as A (default: the cluster)");
@@ -68,7 +68,8 @@ final class SnapshotDiffCommand extends Verb {
                 the same value is unchanged. Expiring keys, such as locks, are compared like all
                 others.
                 With B, the command contacts no node. Without B, it reads the cluster's keys at one
-                revision. That can fail if the node fails or the output is blocked for 60 s.
+                revision. This read can fail if the node goes down, or if the output is blocked for
+                60 s.
                 Exit code 0: the list is complete, whether or not keys differ.
                 Exit code 7: a file does not exist.
                 Exit code 9: a file is damaged.

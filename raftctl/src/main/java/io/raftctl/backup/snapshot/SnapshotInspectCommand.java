@@ -7,7 +7,7 @@ import io.raftctl.storage.past.SnapshotArgument;
 /** {@code raftctl snapshot inspect}: verifies a snapshot file and prints its metadata. */
 final class SnapshotInspectCommand extends Verb {
     private final SnapshotArgument file = new SnapshotArgument(syntax, """
-            snapshot file, DIR/ for the newest backup there, or - for stdin
+            snapshot file, DIR/ for the newest backup in a directory, or - for stdin
             """);
 
     SnapshotInspectCommand() {

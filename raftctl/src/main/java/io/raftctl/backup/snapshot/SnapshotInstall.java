@@ -146,8 +146,8 @@ final class SnapshotInstall {
     Result force(CheckedLeader leader) {
         ifInterrupted(
                 "the leader will stop the transfer within 10 s, unless " + member.name()
-                        + " needs it to catch up",
-                Step.note("to make sure that its state is replaced:")
+                        + " needs the snapshot to catch up",
+                Step.note("to make sure that the node's state is replaced:")
                         .command("snapshot", "install", member.name(), "--force"));
         SnapshotSent sent = demand(leader, 0);
         globals.invocation().changed();
@@ -221,7 +221,8 @@ final class SnapshotInstall {
     /** Waits until the member has loaded the new state, and so serves its clients again. */
     private TransferReport awaitResult() {
         ifInterrupted(
-                "the transfer is complete, and " + member.name() + " will finish loading it",
+                "the transfer is complete, and " + member.name()
+                        + " will finish loading the snapshot",
                 Step.run("status"));
         job.advanced();
         while (true) {

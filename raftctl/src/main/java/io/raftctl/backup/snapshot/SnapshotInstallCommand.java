@@ -40,7 +40,7 @@ final class SnapshotInstallCommand extends Verb {
     private final Value<String> name =
             syntax.text("ID", "id or address of the node").required();
     private final Option<Path> from = syntax.path("--from FILE", """
-            take the snapshot from this file, DIR/ for the newest backup there, or - for stdin
+            snapshot file to install, DIR/ for the newest backup in a directory, or - for stdin
             """);
     private final Flag force =
             syntax.flag("--force", "install a snapshot even if the node does not need one");
@@ -52,13 +52,14 @@ final class SnapshotInstallCommand extends Verb {
                 Install the leader's snapshot, or a file, on a node
                 Waits until the node has all entries that the snapshot covers. Prints 'unchanged' if
                 it has them already. A leader that has no snapshot takes one first.
-                With --force, the node replaces its state with a new snapshot, whatever its
-                lag. That repairs a node whose data differs from the others'. The node keeps its log
+                With --force, the node replaces its state with a new snapshot, even if it is not
+                behind. Use this to repair a node whose data has diverged. The node keeps its log
                 and its vote, but its clients wait until the snapshot has arrived.
                 With --from, raftctl uploads a backup of this cluster, and the leader sends only the
-                log after it. The leader must confirm the file first, and must still have that log.
+                log entries that are newer than the backup. The leader must still have those
+                entries, and must first confirm that the file is usable.
                 The node may be a member that is behind, or a new node, which installs the
-                file when it is added. The command waits for a member that is down.
+                file when it is added. If the member is down, the command waits for it.
                 To replace the keys of the whole cluster, use 'raftctl snapshot restore'.
                 Exit code 6: the file is too old, or is not from this cluster.
                 Exit code 9: the file is damaged.
@@ -113,7 +114,7 @@ final class SnapshotInstallCommand extends Verb {
     private void installFile(Path path) {
         if (force.isSet()) {
             throw Failure.usage("--force cannot be used with --from, because a node"
-                            + " cannot be rolled back to a file")
+                            + " cannot be rolled back to an older snapshot")
                     .withNext("omit one of them");
         }
         try (RewindableFile opened = SnapshotArgument.resolved(globals(), path).open(globals());
@@ -146,14 +147,14 @@ final class SnapshotInstallCommand extends Verb {
                 force.isSet()
                         ? List.of(
                                 leader.name() + " will take a snapshot, and " + node
-                                        + " will replace its state with it.",
+                                        + " will replace its state with that snapshot.",
                                 "The clients of " + node
                                         + " will wait until the snapshot has arrived.")
                         : List.of(
                                 sends
                                         ? leader.name() + " will send its newest snapshot, because "
                                                 + node
-                                                + " is missing some of the entries that it covers."
+                                                + " is missing entries that the snapshot covers."
                                         : "unchanged"));
         if (force.isSet() && doubt != null) {
             lines.add(doubt);
@@ -234,8 +235,8 @@ final class SnapshotInstallCommand extends Verb {
                 node + " has installed the snapshot at index " + snapshot.getIndex() + " (" + size
                         + ")";
             case KEPT ->
-                node + " keeps the snapshot at index " + snapshot.getIndex() + " (" + size
-                        + ") until it joins the cluster";
+                node + " has stored the snapshot at index " + snapshot.getIndex() + " (" + size
+                        + ") and will install it after joining";
             case OVERTAKEN ->
                 caughtUp + "; it caught up from the log, without installing a snapshot";
             case CAUGHT_UP -> caughtUp;

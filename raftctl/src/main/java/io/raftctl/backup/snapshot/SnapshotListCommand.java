@@ -64,12 +64,12 @@ final class SnapshotListCommand extends Verb {
     }
 
     private final NodeArgument node =
-            new NodeArgument(syntax, "all that answer", ", or DIR/ for a directory of backups");
+            new NodeArgument(syntax, "all reachable nodes", ", or DIR/ for a directory of backups");
     private final Option<Path> directory = SharedOptions.dataDirectory(syntax);
 
     SnapshotListCommand() {
         super(Effect.READS_CLUSTER, """
-                List the snapshots of the nodes, or backups
+                List backups or the nodes' snapshots
                 Shows the newest snapshot of each running node.
                 With --data-dir, it lists and verifies all snapshots of a stopped node.
                 With a directory in place of ID, it lists and verifies the backups there.

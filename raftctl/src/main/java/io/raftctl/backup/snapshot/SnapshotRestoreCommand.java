@@ -26,7 +26,7 @@ import java.time.Duration;
  */
 final class SnapshotRestoreCommand extends Verb {
     private final SnapshotArgument file = new SnapshotArgument(syntax, """
-            snapshot file, DIR/ for the newest backup there, or - for stdin
+            snapshot file, DIR/ for the newest backup in a directory, or - for stdin
             """);
     private final Option<String> prefix = syntax.text(
                     "--prefix PREFIX", "restore only the keys with this prefix")
@@ -34,15 +34,15 @@ final class SnapshotRestoreCommand extends Verb {
     private final Option<Path> directory = SharedOptions.dataDirectory(
             syntax, "create a new cluster in this new or empty directory");
     private final Option<String> id =
-            syntax.text("--id ID", "with --data-dir: id of the only voter");
+            syntax.text("--id ID", "with --data-dir: id of the new cluster's first node");
     private final Option<String> listen =
-            syntax.text("--listen HOST:PORT", "with --data-dir: address of the only voter");
+            syntax.text("--listen HOST:PORT", "with --data-dir: address of the first node");
     private final Option<Path> config = SharedOptions.config(syntax, """
-            a node's configuration, which identifies the cluster; with --data-dir, it sets --id and
-            --listen
+            read the connection settings from a node's configuration file; with --data-dir, read
+            --id and --listen from that file
             """);
     private final Option<Long> bump = syntax.number(
-            "--bump-revision N", "raise the revision at least this far above the file's");
+            "--bump-revision N", "set the revision at least N above the file's revision");
     private final Flag force = syntax.flag("--force", """
             replace keys even if the file is from another cluster
             """);
@@ -54,13 +54,13 @@ final class SnapshotRestoreCommand extends Verb {
         super(Effect.CHANGES_KEYS, """
                 Replace all keys with the keys in a file
                 Verifies the file, then asks for confirmation.
-                All keys that do not expire change in one write, on all nodes. Until that write, no
-                key changes. The history of earlier changes is discarded.
-                The file's expiring keys are restored next, each with its remaining time. Locks are
+                All permanent keys are replaced in one atomic write, on all nodes. Until that write,
+                no key changes. The history of earlier changes is discarded.
+                The file's expiring keys are restored next, each with its remaining TTL. Locks are
                 never restored. An expiring key that is already in the cluster stays as it is,
-                unless the file has it as a permanent key.
-                A cluster without users gets the file's users and roles first, with authentication
-                on if the file has it on. The members and the client sessions do not change.
+                unless the same key is permanent in the file.
+                If the cluster has no users, the file's users, roles and authentication setting are
+                restored first. The members and the client sessions do not change.
                 The store's revision (its counter of changes) never goes back. If the file is from
                 another cluster, the revision jumps ahead, as it does with --data-dir.
 
@@ -72,10 +72,10 @@ final class SnapshotRestoreCommand extends Verb {
                 With --data-dir, the command does not restore into a running cluster. It creates a
                 new cluster in DIR and contacts no node.
                 That cluster has a new id, one voter, and the file's keys, users and sessions.
-                Its history is empty. A granted lease starts again with its full time, and a key
-                from --ttl keeps its deadline. The revision comes from the clock, so that lock
-                tokens (RAFTCTL_LOCK_TOKEN), which are revisions, stay above those of all earlier
-                clusters.
+                Its history is empty. Each granted lease restarts with its full TTL, and a key that
+                was written with --ttl keeps its expiry time. The initial revision is derived from
+                the clock. Lock tokens (RAFTCTL_LOCK_TOKEN) are revisions, so new tokens are higher
+                than those of all earlier clusters.
                 Add more nodes with 'raftd --join' and 'raftctl member add'.
 
                 Input from a pipe is first copied to TMPDIR (default /tmp).
@@ -83,7 +83,7 @@ final class SnapshotRestoreCommand extends Verb {
                 Exit code 7: the file does not exist.
                 Exit code 9: the file is damaged.
                 Exit code 10: the restore may or may not have happened.
-                Exit code 11: only a part is restored; run the command again.
+                Exit code 11: the restore is incomplete; run the command again.
                 $ raftctl snapshot restore backup.snap
                 $ raftctl snapshot restore backup.snap --yes -o json
                 $ raftctl snapshot restore backups/ --prefix app/
@@ -131,7 +131,7 @@ final class SnapshotRestoreCommand extends Verb {
             throw Failure.usage("--id and --listen need --data-dir")
                     .withNext(
                             "add --data-dir DIR to create a new cluster",
-                            "or omit them to restore into the running cluster");
+                            "or omit --id and --listen to restore into the running cluster");
         } else {
             file.resolveDirectory(globals());
             restoreOnline();

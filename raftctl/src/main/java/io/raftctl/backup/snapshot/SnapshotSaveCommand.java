@@ -63,14 +63,15 @@ final class SnapshotSaveCommand extends Verb {
             leader, and tries another node if the first fails or stalls
             """);
     private final Flag stale = syntax.flag("--stale", """
-            do not wait for a quorum; the file will miss writes that only other nodes have
+            do not wait for a quorum; the backup may be missing the latest writes
             """);
     private final Option<Path> dataDirectory = SharedOptions.dataDirectory(syntax, """
-            save the whole log of the stopped node with this data directory
+            make the backup from a stopped node's data directory, by replaying its whole log
             """);
     private final Moment moment = new Moment(syntax);
     private final Flag overwrite = syntax.flag("--overwrite", """
-            replace FILE if it exists; if FILE is from another cluster, keep it as FILE.ID
+            replace FILE if it exists; if FILE is a backup of another cluster, it is kept as
+            FILE.ID, where ID is that cluster's id
             """);
     private final Flag dryRun = SharedOptions.dryRun(syntax, """
             with DIR/: show which old backups would be deleted, and save nothing
@@ -91,14 +92,15 @@ final class SnapshotSaveCommand extends Verb {
                 with the current time in its name. The nodes record the time of the backup, so that
                 raftctl health can report an overdue backup. With --keep, older backups are deleted
                 once the new one is verified.
-                With --before or --at, the file has the keys of an earlier moment. raftctl replays
-                the log of a node for this, which needs the role admin and about as much memory as
-                the node. 'raftctl snapshot list' shows how far back the nodes reach.
+                With --before or --at, the file has the keys as they were at an earlier time.
+                To rebuild them, raftctl replays a node's log, which needs the admin role and about
+                as much memory as the node uses. 'raftctl snapshot list' shows the earliest time
+                that each node can provide.
                 Exit code 6: there is not enough memory for the replay, or a clock was changed and
                 the time matches several places in the log.
-                Exit code 7: no node's log goes back that far.
-                Exit code 11: the file is saved, but a step has failed. With --stale, that can be
-                the replay of the writes that the node has not applied.
+                Exit code 7: no node's log goes back far enough for --before or --at.
+                Exit code 11: the file was saved, but another step failed. For example, with
+                --stale, the node's unapplied writes could not be replayed into the backup.
                 $ raftctl snapshot save backup.snap
                 $ raftctl snapshot save backup.snap --overwrite -q
                 $ raftctl snapshot save backups/ --keep 7 --compress

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 /** {@code raftctl snapshot verify}: checks that a snapshot file is intact. */
 final class SnapshotVerifyCommand extends Verb {
     private final SnapshotArgument file = new SnapshotArgument(syntax, """
-            snapshot file, DIR/ for all backups there, or - for stdin
+            snapshot file, DIR/ for all backups in a directory, or - for stdin
             """);
 
     SnapshotVerifyCommand() {

@@ -139,7 +139,7 @@ public record SavedBackup(
                         .withNext("to use the newest intact backup, specify it: "
                                 + ShellWord.of(chosen.file));
             } else if (backup.contents == null) {
-                globals.warn(backup.error + "; it does not count as a backup");
+                globals.warn(backup.error + "; this file does not count as a backup");
             }
         }
         return chosen.file;

@@ -210,7 +210,7 @@ class RecoverCommandTest {
         Result result = run("recover", "survey", "--data-dir", n1);
         assertThat(result.exit()).isEqualTo(9);
         assertThat(result.err())
-                .contains("n1 is damaged; the survey covers its intact part", "log/0000");
+                .contains("n1 is damaged; the survey covers only its intact data", "log/0000");
         assertThat(result.json().get("damaged").getAsBoolean()).isTrue();
         assertThat(result.json().get("lastIndex").getAsLong()).isBetween(2L, 39L);
         Path plan = dir.resolve("plan");

@@ -130,12 +130,12 @@ class RecoveryPlanTest {
     void refusesWhenQuorumSurvives() {
         assertRefused(
                 ErrorCode.REFUSED,
-                "2 of 3 voters are intact, which is a quorum; start n1 and n3",
+                "2 of 3 voters are intact, so the quorum is not lost; start n1 and n3",
                 survivor("n3", 1, 9, voters(3)),
                 survivor("n1", 1, 9, voters(3)));
         assertRefused(
                 ErrorCode.REFUSED,
-                "1 of 1 voter is intact, which is a quorum; start n1",
+                "1 of 1 voter is intact, so the quorum is not lost; start n1",
                 survivor("n1", 1, 9, voters(1)));
     }
 
@@ -217,7 +217,7 @@ class RecoveryPlanTest {
         assertThat(plan(survivor("n3", 3, 40, joint)).mayHaveLost()).isTrue();
         assertRefused(
                 ErrorCode.REFUSED,
-                "which is a quorum",
+                "so the quorum is not lost",
                 survivor("n1", 3, 40, joint),
                 survivor("n3", 3, 40, joint),
                 survivor("n5", 3, 40, joint));
@@ -298,7 +298,7 @@ class RecoveryPlanTest {
                         .map(member -> survivor(member.id(), 1, 9, membership))
                         .toArray(Survivor[]::new);
                 if (2 * intact > voters) {
-                    assertRefused(ErrorCode.REFUSED, "which is a quorum", survivors);
+                    assertRefused(ErrorCode.REFUSED, "so the quorum is not lost", survivors);
                 } else {
                     assertThat(plan(survivors).mayHaveLost())
                             .as(

@@ -106,7 +106,7 @@ class FileInstallTest {
             return Answer.of(Response.newBuilder());
         });
         assertThat(install("--dry-run").out())
-                .contains("n1 will send it only the log after index 5");
+                .contains("n1 will then send only the log entries after index 5");
         assertThat(steps).containsExactly(SnapshotUpload.Step.PLAN);
         assertThat(awaited).containsExactly("");
     }
@@ -140,13 +140,13 @@ class FileInstallTest {
     void refusesIfTheLeaderIsOfAnOlderRelease() {
         cluster.on(
                 OpCase.SNAPSHOT_CONFIRM, (_, _, _) -> Answer.failed(ErrorCode.INVALID, "unknown"));
-        assertNothingUploaded(6, "the leader n1 cannot confirm a file", "older than 2.1.0");
+        assertNothingUploaded(6, "leader n1 cannot check the snapshot file", "older than 2.1.0");
     }
 
     @Test
     void refusesIfTheNodeIsOfAnOlderRelease() {
         cluster.on(
                 OpCase.SNAPSHOT_UPLOAD, (_, _, _) -> Answer.failed(ErrorCode.INVALID, "unknown"));
-        assertNothingUploaded(6, "n3 cannot install a file", "older than 2.1.0");
+        assertNothingUploaded(6, "n3 cannot install a snapshot from a file", "older than 2.1.0");
     }
 }

@@ -164,10 +164,10 @@ class SickNodeBackupTest {
 
     @Test
     void aBackupWithoutAQuorumNamesTheEntriesThatItLeavesOut() {
-        assertThat(saved("~ --stale")).doesNotContain("Left out");
+        assertThat(saved("~ --stale")).doesNotContain("The backup omits");
         n2Reports(status -> status.setLastIndex(123));
         assertThat(saved("~ --stale --overwrite --quiet"))
-                .containsPattern("Left out: 3 later entries that n. .*\\(index 121 to 123\\)");
+                .containsPattern("omits 3 log entries that n. .*\\(index 121 to 123\\)");
         Result json = save("~ --stale --overwrite --quiet -o json");
         assertThat(json.out()).contains("\"leftOutEntries\":3");
         assertThat(json.err()).isEmpty();
@@ -187,6 +187,6 @@ class SickNodeBackupTest {
         assertThat(result.exit()).as(result.err()).isEqualTo(11);
         assertThat(result.out()).startsWith("Saved ");
         assertThat(result.err())
-                .contains("Left out: 3 later", "may be missing acknowledged writes");
+                .contains("omits 3 log entries", "may be missing acknowledged writes");
     }
 }

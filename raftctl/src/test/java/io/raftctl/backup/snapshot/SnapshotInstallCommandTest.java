@@ -220,7 +220,7 @@ class SnapshotInstallCommandTest {
         Result result = cluster.cli().run("snapshot", "install", "n3", "--force");
 
         assertThat(result.exit()).isEqualTo(2);
-        assertThat(result.err()).contains("also differs from that of n2");
+        assertThat(result.err()).contains("differs from the data on n2");
         assertThat(asked).isEmpty();
     }
 
@@ -230,7 +230,7 @@ class SnapshotInstallCommandTest {
                 status.setDigestIndex(0).setAppliedDigest(status.getNode().equals("n1") ? 1 : 2));
 
         assertThat(cluster.cli().run("snapshot", "install", "n3", "--force").err())
-                .contains("also differs from that of n2");
+                .contains("differs from the data on n2");
         assertThat(asked).isEmpty();
     }
 
@@ -241,7 +241,7 @@ class SnapshotInstallCommandTest {
         cluster.node(2).close();
 
         assertThat(cluster.cli().run("snapshot", "install", "n3", "--force").err())
-                .contains("cannot be compared with that of a third member");
+                .contains("cannot be checked against a third member");
         assertThat(asked).isEmpty();
     }
 
@@ -252,7 +252,7 @@ class SnapshotInstallCommandTest {
         cluster.node(2).close();
 
         assertThat(cluster.cli().run("snapshot", "install", "n3", "--force").err())
-                .contains("differs from that of n3 and cannot be compared with that of n2");
+                .contains("differs from the data on n3 and cannot be checked against n2");
         assertThat(asked).isEmpty();
     }
 
@@ -264,7 +264,7 @@ class SnapshotInstallCommandTest {
                 .setStateDigest(status.getNode().equals("n1") ? 1 : 2));
 
         assertThat(cluster.cli().run("snapshot", "install", "n3", "--force").err())
-                .contains("also differs from that of n2");
+                .contains("differs from the data on n2");
         assertThat(asked).isEmpty();
     }
 
