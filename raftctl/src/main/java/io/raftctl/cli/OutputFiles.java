@@ -62,7 +62,7 @@ public final class OutputFiles {
                             ErrorCode.PARTLY_DONE,
                             "wrote " + target + ", but cannot fsync its directory: "
                                     + e.getMessage())
-                    .withNext("check that disk; the file may not survive a power failure");
+                    .withNext("check the disk; the file may not survive a power failure");
         }
         return e instanceof ClosedByInterruptException
                 ? new Failure(ErrorCode.INTERRUPTED, "interrupted")

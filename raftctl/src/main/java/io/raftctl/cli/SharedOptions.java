@@ -92,6 +92,6 @@ public final class SharedOptions {
     public static Flag insecure(Syntax syntax) {
         return syntax.flag(
                 "--insecure",
-                "allow copying password-protected keys to a cluster without authentication");
+                "allow copying password-protected keys to a cluster that has no authentication");
     }
 }

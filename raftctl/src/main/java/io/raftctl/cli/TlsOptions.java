@@ -287,7 +287,7 @@ public final class TlsOptions {
             if (context != null && context.name() == null) {
                 throw new Failure(
                                 ErrorCode.DENIED,
-                                "the cluster needs a certificate, and you cannot read "
+                                "the cluster requires a client certificate, but you cannot read "
                                         + files.key())
                         .withNext("use sudo, or put your own certificate in ~/.config/raftctl/tls");
             }

@@ -168,7 +168,7 @@ final class UsageErrors {
         }
         if (args.getFirst() instanceof OptionSpec option
                 && line.args().stream().anyMatch(word -> option.equals(line.find(word)))) {
-            return Failure.usage(name(option) + " needs a value; '--' ends the options")
+            return Failure.usage(name(option) + " needs a value, and '--' does not count as one")
                     .withNext(help());
         }
         if (args.getFirst().group() != null) {

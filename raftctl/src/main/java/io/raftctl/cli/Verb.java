@@ -94,7 +94,7 @@ public abstract class Verb {
      * because the options are not set yet.
      */
     protected final Globals globals() {
-        return Objects.requireNonNull(globals, "the verb belongs to no command line yet");
+        return Objects.requireNonNull(globals, "the command line has not been parsed yet");
     }
 
     /** Returns a client of the user's cluster, which is closed when the verb ends. */

@@ -110,7 +110,7 @@ final class VerbExecution {
             // The JVM has replaced the bytes that it could not decode. The shell's lines are exact.
             if (word.indexOf('\ufffd') >= 0 && !globals.invocation().isNested()) {
                 String next = verb.userCommand().contains(word)
-                        ? "put the command in a script, and run that"
+                        ? "put the command in a script, and run the script instead"
                         : "pass a binary value with --file FILE, or on stdin with -";
                 throw Failure.usage("an argument is not valid UTF-8, or contains U+FFFD")
                         .withNext(next);

@@ -13,8 +13,8 @@ public final class VersionCommand extends Verb {
     public VersionCommand() {
         super(Effect.READS_LOCAL, """
                 Print the version
-                raftctl --version and raftctl -V do the same. Use -o wide to see the Java and the
-                start-up archive that are in use.
+                raftctl --version and raftctl -V do the same. Use -o wide to see which Java
+                runtime and start-up archive raftctl is using.
                 $ raftctl version
                 $ raftctl version -o json
                 """);

@@ -22,11 +22,11 @@ public record StopCheck(ClusterView view, NodeView member) {
             return "there is no leader";
         }
         if (isNeededOncePromoted()) {
-            return "the autopilot is about to make it a voter that the quorum needs";
+            return "the autopilot is about to make it a voter, and the quorum will then need it";
         }
         if (left().isThere()) {
             return view.isUnavailable() && !member.equals(view.leaderNode())
-                    ? "writes fail already"
+                    ? "writes are already failing"
                     : null;
         }
         if (ClusterProbe.hasSilentLeader(view)) {

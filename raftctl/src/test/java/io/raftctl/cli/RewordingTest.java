@@ -106,7 +106,7 @@ class RewordingTest {
 
         String out = cluster.cli().run("status").out();
 
-        assertThat(out.contains("network is split")).as(out).isEqualTo(split);
-        assertThat(out.contains("remove the injected faults")).as(out).isEqualTo(injected);
+        assertThat(out.matches("(?si).*network split.*")).as(out).isEqualTo(split);
+        assertThat(out.contains("remove the injected network")).as(out).isEqualTo(injected);
     }
 }

@@ -72,9 +72,9 @@ class NeighbourIT {
                         .stderr()
                         .contains("no member answers at " + neighbour.address(1)));
 
-        awaitDoctor("has not requested to join");
+        awaitDoctor("has not asked to join");
         startNeighbour("n1", "--bootstrap", neighbour.bootstrapList(1));
-        awaitDoctor("has not requested to join");
+        awaitDoctor("has not asked to join");
         cluster.succeed("-e", neighbour.address(1), "wait", "voter=n3", "--timeout", "60s");
     }
 }

@@ -26,7 +26,7 @@ public final class ContextFile {
     public static final String NONE = "none";
 
     private static final String NAME_RULE =
-            "use letters, digits, '.', '-' and '_', but not the word " + NONE;
+            "use only letters, digits, '.', '-' and '_'; the name '" + NONE + "' is reserved";
 
     private static final List<String> KEYS = List.of(
             "endpoints",
@@ -226,7 +226,8 @@ public final class ContextFile {
                 .toList();
         if (found.isEmpty() && contexts.containsKey(name)) {
             throw new InvalidInputException(
-                    "cannot change the context " + name + " inside contexts = {...}",
+                    "cannot change the context " + name + ", because it is defined in an inline"
+                            + " table (contexts = {...})",
                     "edit " + path);
         }
         return found;

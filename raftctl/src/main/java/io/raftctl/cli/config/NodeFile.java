@@ -136,7 +136,8 @@ public final class NodeFile {
         if (dir == null) {
             throw root.invalid(
                     "does not set a backup directory",
-                    "add the lines [backup] and dir = \"/var/backups/raftd\" at its end");
+                    "add a [backup] section with dir = \"/var/backups/raftd\" to the end of"
+                            + " the file");
         }
         return Path.of(absolutePath(dir));
     }

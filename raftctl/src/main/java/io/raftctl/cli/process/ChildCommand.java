@@ -67,7 +67,8 @@ public final class ChildCommand {
                     .withDetails(List.of(
                             "raftctl would be unable to stop all of the command's processes"))
                     .withNext(
-                            "run it on Linux, with busybox or with coreutils, grep and util-linux")
+                            "use a Linux machine that has either busybox, or coreutils, grep and"
+                                    + " util-linux")
                     .withExit(CommandExit.CANNOT_EXECUTE);
         }
         Subreaper.prepare();
@@ -143,7 +144,7 @@ public final class ChildCommand {
         } catch (IOException e) {
             throw new Failure(ErrorCode.FAILED, "cannot run '" + words.getFirst() + "'")
                     .withDetails(List.of(String.valueOf(e.getMessage())))
-                    .withNext("check that it runs outside raftctl")
+                    .withNext("check that the command works when you run it without raftctl")
                     .withExit(CommandExit.CANNOT_EXECUTE);
         }
     }

@@ -60,7 +60,7 @@ public final class AddressFindings {
                         Step.run("member", "list"))
                 .advising(List.of(
                         Step.of("restart " + id + " with --advertise " + member.address()),
-                        Step.note("or, if all nodes reach it at that address:")
+                        Step.note("or, if all nodes can reach " + address + ":")
                                 .command("member", "update", id, address)))
                 .groupedBy(Kind.ONLY_ADVERTISED)
                 .with("address", address)

@@ -103,7 +103,7 @@ record AlarmCheck(ClusterView view, Audience audience) {
         String id = task.node();
         Step check = Step.manual(
                 ManualAction.MEND_DISK,
-                "check the disk of " + id + ", and that its data directory survives a restart",
+                "check that " + id + "'s disk works and its data directory survives a restart",
                 id);
         return Finding.advised(
                         FindingCode.KEEPS_FAILING,

@@ -28,8 +28,8 @@ final class ArchiveCheck implements Rule {
                             apart,
                             Phrases.and(apart) + " cannot move old files into the archive",
                             Step.run("snapshot", "list"))
-                    .first(Step.of("put log, snapshots and archive on one file system,"
-                            + " or set --keep-log 0"))
+                    .first(Step.of("put the log, the snapshots and the archive on the same file"
+                            + " system, or set --keep-log 0"))
                     .explained("The files are deleted instead, which limits point-in-time"
                             + " recovery."));
         }
@@ -62,15 +62,17 @@ final class ArchiveCheck implements Rule {
         return Finding.of(
                         FindingCode.REACH_SHORT,
                         cramped.stream().map(Answer::name).toList(),
-                        "no node's archive has enough space to go back "
+                        "no node's archive has enough space for point-in-time recovery over the"
+                                + " last "
                                 + Phrases.duration(best.getWantedMs()),
                         Step.run("snapshot", "list"))
                 .first(Step.of((best.getDiskLimits()
                                 ? "free disk space on " + node
                                 : "raise raftd's --keep-log-size")
                         + ", or lower --keep-log"))
-                .explained(node + " can go back " + Phrases.duration(best.getReachMs())
-                        + " at present, and its archive is limited to "
+                .explained("The archive of " + node + " currently covers the last "
+                        + Phrases.duration(best.getReachMs())
+                        + ", and its size is limited to "
                         + Phrases.size(best.getRoomBytes())
                         + ".")
                 .with("reachMs", best.getReachMs())

@@ -29,7 +29,7 @@ final class BudgetCheck implements Rule {
     private static Finding nearlyFull(String node, PoolUsage pool) {
         String more = pool.getInBytes()
                 ? "give " + node + " more heap"
-                : "give " + node + " more heap, or a higher limit on open files";
+                : "give " + node + " more heap or a higher open-file limit";
         return Finding.of(
                         FindingCode.POOL_NEARLY_FULL,
                         node,

@@ -164,8 +164,8 @@ public record Cause(ClusterView view, List<Finding> findings) {
                 .forEach(step -> lines.add(step.toString()));
         outcomes().stream().map(wording).forEach(lines::add);
         if (mayHideAQuorum()) {
-            lines.add("They may be down, or may still be accepting writes on the other"
-                    + " side of a network partition.");
+            lines.add("The unreachable voters may be down, or partitioned from you and"
+                    + " still accepting writes.");
         }
         return lines;
     }

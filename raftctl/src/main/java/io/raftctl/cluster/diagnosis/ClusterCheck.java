@@ -90,7 +90,7 @@ record ClusterCheck(ClusterView view, Audience audience) {
         String message = "no leader can be elected: " + (quorum.needed() - votes) + " of "
                 + quorum.voters() + " voters can vote, " + quorum.needed() + " needed";
         Step last = Step.note(
-                "The last resort is 'recover survey', 'recover plan' and 'recover apply'.");
+                "As a last resort, run 'recover survey', 'recover plan' and 'recover apply'.");
         return Finding.of(
                         FindingCode.NO_LEADER,
                         List.of(),

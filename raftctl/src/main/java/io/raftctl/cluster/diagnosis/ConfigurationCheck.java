@@ -56,13 +56,14 @@ final class ConfigurationCheck {
             return null;
         }
         if (memberIndex < first || memberIndex > now && before.getConfigIndex() > first) {
-            return " has the wrong member list, from index " + memberIndex + " instead of " + now;
+            return " uses the member list from index " + memberIndex
+                    + ", but the current one is from index " + now;
         }
         Status leader = polls.leader();
         boolean same = leader == null
                 || memberIndex != now
                 || voters(member.status()).equals(voters(leader));
-        return same ? null : " and the leader list different voters at index " + memberIndex;
+        return same ? null : " and the leader have different voter lists at index " + memberIndex;
     }
 
     private static Set<Object> voters(Status status) {

@@ -147,7 +147,7 @@ public record JoinerView(String id, String diskId, String address, long stateLim
     }
 
     public Step freeDisk() {
-        return Step.manual(ManualAction.FREE_DISK, "free disk space for " + id, id);
+        return Step.manual(ManualAction.FREE_DISK, "free disk space on " + id, id);
     }
 
     public Step addMemory() {

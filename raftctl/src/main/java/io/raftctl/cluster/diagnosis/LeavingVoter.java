@@ -65,12 +65,12 @@ public record LeavingVoter(NodeView node, boolean hasMoved, boolean isApart) {
         String id = node.name();
         Step network = Step.manual(
                         ManualAction.MEND_LINK,
-                        "check the network to " + id + ", whose removal is unfinished",
+                        "check the network to " + id + ", which is being removed",
                         id)
                 .thenRun("wait", "leader");
         return hasMoved
                 ? List.of(
-                        Step.note(id + " has moved, and its removal is unfinished."),
+                        Step.note(id + " has moved, and is still being removed."),
                         Step.run("member", "update", id, node.address()),
                         network)
                 : List.of(network);

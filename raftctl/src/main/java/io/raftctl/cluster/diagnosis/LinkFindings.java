@@ -142,8 +142,8 @@ final class LinkFindings {
                 clauses.add(Phrases.and(from) + " cannot connect to " + Phrases.or(to));
             } else if (from.getFirst().compareTo(to.getFirst()) < 0) {
                 startsWithAWord |= clauses.isEmpty();
-                clauses.add("all links are down between " + String.join(" ", from) + " and "
-                        + String.join(" ", to));
+                clauses.add("all links are down between " + String.join("/", from) + " and "
+                        + String.join("/", to));
             }
         }
         List<String> bridges = names(view.members().stream()

@@ -42,7 +42,7 @@ public record MemberAdvice(ClusterView view) {
      * which resource, such as connections, has run out, and which clients use it.
      */
     public static final Step WHEN_BUSY =
-            Step.of("stop the clients that overload it, or try again from another host");
+            Step.of("stop the clients that overload raftd, or retry from another host");
 
     /**
      * The number of working voters that must remain for the removal of a dead voter to be advised.
@@ -243,7 +243,7 @@ public record MemberAdvice(ClusterView view) {
         if (stopped.size() < votes) {
             return certain
                     ? List.of(
-                            Step.note("Too few voters still have their logs to elect a leader."),
+                            Step.note("Too few voters have intact logs to form a quorum."),
                             Step.manual(ManualAction.RECOVER, "if the logs are lost for good:")
                                     .command("recover", "survey", "--help"))
                     : List.of(Step.run("status"));
@@ -320,7 +320,8 @@ public record MemberAdvice(ClusterView view) {
         }
         String witness = node.witness();
         if (witness != null) {
-            return List.of(Step.of("check the network to it, from here and from " + witness));
+            return List.of(
+                    Step.of("check connectivity to " + id + " from here and from " + witness));
         }
         List<Step> other = MemberLookup.hasLostDisk(view, node) ? null : ifMoved(node);
         other = other == null ? bySuccessor(node) : other;

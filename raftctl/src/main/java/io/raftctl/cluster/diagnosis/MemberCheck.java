@@ -268,8 +268,8 @@ record MemberCheck(ClusterView view, Audience audience) {
                         node.name(),
                         node.name() + " at " + node.address() + " belongs to another cluster, "
                                 + cluster,
-                        List.of(Step.of("remove its address from your endpoints;"
-                                + " stop it only if it is yours")))
+                        List.of(Step.of("remove it from your endpoints;"
+                                + " stop the node only if you own it")))
                 .groupedBy(cluster);
     }
 

@@ -58,7 +58,7 @@ public final class NonMemberFindings {
                             && HostPort.same(successor.address(), address)
                     ? Step.manual(
                             ManualAction.START_EMPTY,
-                            "this is an old disk: mount the current one, or restart " + name
+                            name + " uses an old disk: mount the new one, or restart " + name
                                     + " on an empty directory",
                             name)
                     : Step.manual(
@@ -147,7 +147,7 @@ public final class NonMemberFindings {
                         FindingCode.WAITING,
                         nonMember.name(),
                         nonMember.name() + " at " + address
-                                + " is empty, and has not requested to join this cluster",
+                                + " has no data, and has not asked to join this cluster",
                         Step.run("-e", address, "status"));
         NodeView leader = view.leaderNode();
         String seed = leader == null ? "HOST:PORT" : leader.address();

@@ -57,7 +57,7 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
         if (!full.isEmpty()) {
             return List.of(Step.manual(
                             ManualAction.FREE_DISK,
-                            "free disk space for " + Phrases.and(full),
+                            "free disk space on " + Phrases.and(full),
                             full)
                     .thenRun("wait", "leader"));
         }
@@ -70,7 +70,7 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
                     Step.of("start every node of the --bootstrap list").thenRun("wait", "leader"));
         }
         List<Step> steps = new ArrayList<>();
-        steps.add(Step.note("It is waiting to be added. CLUSTER is the address of any member."));
+        steps.add(Step.note("To add a waiting node, replace CLUSTER with a member's address."));
         for (NodeView node : waiting) {
             steps.add(Step.run("-e", "CLUSTER", "member", "add", node.name(), node.address()));
         }
@@ -198,14 +198,14 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
         if (!node.equals(view.leaderNode())) {
             return List.of(Step.manual(ManualAction.FREE_DISK, free, node.name()));
         }
-        String risk = "It is the leader: when its disk is full, ";
+        String risk = "It is the leader, so a full disk ";
         String successor = successor();
         if (successor == null) {
             return List.of(
-                    Step.note(risk + "writes fail."),
+                    Step.note(risk + "would stop writes."),
                     Step.manual(ManualAction.FREE_DISK, free, node.name()));
         }
-        risk += "writes fail until it hands over.";
+        risk += "stops writes until the leader changes.";
         return hasKeys
                 ? List.of(
                         Step.note(risk),
@@ -241,7 +241,7 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
                 MemberLookup.voters(view, voter -> view.fitness(voter) == Fitness.DISK_FULL);
         return full.isEmpty()
                 ? List.of()
-                : List.of(Step.manual(ManualAction.FREE_DISK, "free disk space there", full)
+                : List.of(Step.manual(ManualAction.FREE_DISK, "free up disk space", full)
                         .thenRun("wait", "healthy"));
     }
 }

@@ -97,8 +97,8 @@ record RescueAdvice(ClusterView view) {
         if (cure.isPresent()) {
             return List.of(
                     cure.get(),
-                    Step.note("Its files are not lost, and the node will resume"
-                            + " automatically once it can reach them."));
+                    Step.note("The files are not lost. The node will resume"
+                            + " automatically once it can access them."));
         }
         Status status = node.status();
         if (status != null && status.getRepairNeedsCompaction() && view.leaderNode() != null) {
@@ -155,7 +155,7 @@ record RescueAdvice(ClusterView view) {
                                 id,
                                 "--listen",
                                 node.address()),
-                Step.of("start " + id + ", and add the others with empty directories"));
+                Step.of("start " + id + ", then add the others as new, empty nodes"));
         return steps;
     }
 }

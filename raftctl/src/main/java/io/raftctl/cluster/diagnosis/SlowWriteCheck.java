@@ -85,8 +85,8 @@ final class SlowWriteCheck implements Rule {
                         SlowWriteText.step(step, node, medianUs),
                         Step.run("events", "--since", "10m", "--type", EventType.SLOW_WRITE.word()))
                 .first(remedy(step, node))
-                .explained("That slowed at least " + writes(events) + " writes; last reported "
-                        + Phrases.duration(ageMs) + " ago.")
+                .explained("At least " + writes(events) + " writes were delayed. The last report"
+                        + " was " + Phrases.duration(ageMs) + " ago.")
                 .groupedBy(
                         causingStep(clearest.getFirst()).equals("queue") ? "queue" : step,
                         Phrases.latency(medianUs),
@@ -111,7 +111,7 @@ final class SlowWriteCheck implements Rule {
                         "check the link to " + node + ", and the CPU load at both ends",
                         node);
             case "send_queue", "round_trip" ->
-                Step.of("check the disk of " + node + " and the link to it");
+                Step.of("check " + node + "'s disk and network connection");
             default -> Step.of("check the CPU load and the memory of " + node);
         };
     }

@@ -33,7 +33,7 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
      * playground. A playground is a local test cluster that raftctl starts.
      */
     public static final Step HEAL =
-            Step.note("a restart clears them, or in a playground:").command("playground", "heal");
+            Step.note("restart raftd, or in a playground, run:").command("playground", "heal");
 
     /**
      * Returns the partition that the statuses show. Returns null if all members that answer raftctl
@@ -141,7 +141,7 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
         List<String> all = LinkFindings.names(sides.stream().flatMap(List::stream));
         if (across.stream().anyMatch(link -> link.kind() == LinkFailure.INJECTED)) {
             steps.add(Step.manual(
-                    ManualAction.MEND_LINK, "remove the injected faults that cause it", all));
+                    ManualAction.MEND_LINK, "remove the injected network faults", all));
             steps.add(HEAL);
         } else {
             steps.add(Step.manual(
@@ -151,8 +151,8 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
         return Finding.of(
                         FindingCode.NETWORK_SPLIT,
                         all,
-                        "the network is split: " + String.join(" | ", labels)
-                                + (ms == 0 ? "" : ", for " + Phrases.duration(ms)),
+                        "network split" + (ms == 0 ? "" : " for " + Phrases.duration(ms))
+                                + ": " + String.join(" | ", labels),
                         Step.run("status", "-o", "wide"))
                 .startingWithAWord()
                 .advising(steps)

@@ -121,7 +121,7 @@ class CausesTest {
         nodes.get(0).setTerm(1).setLastTerm(1).setLastIndex(100);
         assertThat(told(5))
                 .containsExactly(
-                        "The network is split: n3 n4 n5 | n1 n2, for 12 s",
+                        "Network split for 12 s: n3 n4 n5 | n1 n2",
                         "n3 n4 n5  have a quorum; n5 leads term 2.",
                         "n1 n2     cannot commit, and will drop up to 91 uncommitted entries.",
                         "One more failure would stop all writes.");
@@ -133,7 +133,7 @@ class CausesTest {
         cut("4", "12", "timed out");
         nodes.subList(0, 2).forEach(node -> node.removeVoters(3));
         nodes.subList(2, 5).forEach(node -> node.setConfigIndex(5));
-        assertThat(told(5)).startsWith("The network is split: n3 n4 n5 | n1 n2, for 12 s");
+        assertThat(told(5)).startsWith("Network split for 12 s: n3 n4 n5 | n1 n2");
     }
 
     @Test
@@ -159,7 +159,7 @@ class CausesTest {
         separate("34", "5");
         assertThat(told(5))
                 .containsExactly(
-                        "The network is split: n1 n2 | n3 n4 | n5, for 12 s",
+                        "Network split for 12 s: n1 n2 | n3 n4 | n5",
                         "No side has a quorum, so no writes can be committed.");
     }
 
@@ -169,7 +169,7 @@ class CausesTest {
         assertThat(causes(5).get(0).root().code()).isEqualTo(FindingCode.BROKEN_LINKS);
         assertThat(told(5))
                 .startsWith(
-                        "All links are down between n1 n2 and n4 n5",
+                        "All links are down between n1/n2 and n4/n5",
                         "n3 can reach them all, so this is not a partition.");
     }
 
@@ -191,8 +191,8 @@ class CausesTest {
         separate("12", "345");
         assertThat(told(2))
                 .startsWith("n3, n4 and n5 are unreachable: no answer")
-                .endsWith("They may be down, or may still be accepting writes on the"
-                        + " other side of a network partition.");
+                .endsWith("The unreachable voters may be down, or partitioned from you and"
+                        + " still accepting writes.");
     }
 
     @Test

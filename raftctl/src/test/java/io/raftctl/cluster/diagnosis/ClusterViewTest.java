@@ -377,7 +377,7 @@ class ClusterViewTest {
         assertThat(Assessment.of(view).reasons().get(0).steps())
                 .singleElement()
                 .asString()
-                .contains("free disk space for n1");
+                .contains("free disk space on n1");
     }
 
     @Test

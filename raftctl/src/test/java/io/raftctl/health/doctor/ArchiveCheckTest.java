@@ -53,9 +53,13 @@ class ArchiveCheckTest {
         Finding finding = fixture.finding(FindingCode.REACH_SHORT);
         assertThat(finding.nodes()).containsExactly("n2", "n1");
         assertThat(finding.message())
-                .isEqualTo("no node's archive has enough space to go back 24h");
+                .isEqualTo("no node's archive has enough space for point-in-time recovery over the"
+                        + " last 24h");
         assertThat(String.join("\n", Steps.labelled(finding.steps())))
-                .contains("n2 can go back 5h", "is limited to 1 GiB", "free disk space on n2");
+                .contains(
+                        "n2 currently covers the last 5h",
+                        "is limited to 1 GiB",
+                        "free disk space on n2");
     }
 
     @Test

@@ -65,7 +65,7 @@ class ConfigurationCheckTest {
     void reportsDifferentVotersAtSameIndex() {
         FactsFixture fixture = new FactsFixture().node("n2", status -> status.removeVoters(2));
         assertThat(fixture.finding(FindingCode.OTHER_CONFIGURATION).message())
-                .contains("list different voters");
+                .contains("have different voter lists");
     }
 
     @Test
