@@ -40,8 +40,10 @@ final class HelpCommand extends Verb {
                             Column.of("MEANING", Exit::meaning)),
                     codes.stream().sorted(Comparator.comparingInt(Exit::exit)).toList());
             page.heading("")
-                    .heading("Code 10 can also mean that the change was made, but printing failed")
-                    .heading("lock, elect and once exit with the code of their CMD, or 123 to 127");
+                    .heading("Code 10 can also mean that the change was made, but writing the"
+                            + " output failed")
+                    .heading("The commands lock, elect and once return CMD's exit code, or 123"
+                            + " to 127");
         }
 
         @Override

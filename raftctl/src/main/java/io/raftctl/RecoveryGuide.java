@@ -43,7 +43,7 @@ final class RecoveryGuide implements Document {
             safe("A running node has lost files", "keep it running, and run raftctl doctor"),
             new Remedy(
                     "A quorum is lost for good",
-                    "possibly the last writes",
+                    "possibly the most recent writes",
                     List.of(
                             "stop the remaining nodes",
                             "raftctl recover survey --data-dir DIR >SURVEY",
@@ -87,8 +87,9 @@ final class RecoveryGuide implements Document {
                 .line("")
                 .line("You lose no data unless the row says so. If no row applies: raftctl doctor")
                 .line("Never put back an older copy of a data directory")
-                .line("Never start a member on an empty directory with only itself in --bootstrap")
-                .line("Never delete files in a data directory, except archive, damaged and"
+                .line("Never start a member on an empty directory if --bootstrap lists only that"
+                        + " member")
+                .line("Never delete files in a data directory, except archive/, damaged/ and"
                         + " raftd.log");
     }
 

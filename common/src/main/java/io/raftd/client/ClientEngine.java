@@ -141,9 +141,9 @@ final class ClientEngine implements Closeable {
 
     static TlsException plainPassword() {
         return new TlsException(
-                "the password was not sent, because the connection has no TLS",
-                "run again with --tls DIR, or on a trusted network with --tls off"
-                        + " (in Java: withTls or withPlainPasswords)");
+                "the password was not sent, because the connection does not use TLS",
+                "add --tls DIR, or add --tls off if you trust the network"
+                        + " (in Java, call withTls or withPlainPasswords)");
     }
 
     /** Runs requests until they finish, the thread is interrupted, or the engine is closed. */

@@ -102,8 +102,8 @@ public record ClientOptions(
         for (Endpoint endpoint : endpoints) {
             if (endpoint.https() && tls == null) {
                 throw new InvalidInputException(
-                        endpoint.withScheme() + " requires TLS, but the options have no CA",
-                        "add a CA with withTls, or omit https://");
+                        endpoint.withScheme() + " requires TLS, but no CA is configured",
+                        "call withTls to configure one, or remove https:// from the endpoint");
             }
         }
     }

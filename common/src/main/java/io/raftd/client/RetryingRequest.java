@@ -485,8 +485,9 @@ final class RetryingRequest implements RequestDriver {
                     ErrorCode.MISMATCH,
                     Advice.of(
                             barred.node
-                                    + " was not contacted, because its address came only from"
-                                    + " a node that has moved or is a copy",
+                                    + " was not contacted, because its address is unconfirmed:"
+                                    + " the node that reported it has moved, or runs on a copied"
+                                    + " data directory",
                             "to use the original cluster, add -e " + barred.endpoint));
         } else {
             result.end(barred.failure, barred.cause);
@@ -588,7 +589,7 @@ final class RetryingRequest implements RequestDriver {
     private String cause(Peer peer) {
         if (peer.tooOld && result.code() == ErrorCode.MISMATCH) {
             // The outcome's message has the release and the way out.
-            return "its release is too old";
+            return "the node's raftd version is too old";
         }
         boolean redialling = at(peer).refusalsAtRedial > 0 && peer.failures == 0;
         if (peer.state != LinkState.OPEN && !redialling) {

@@ -181,8 +181,8 @@ final class RoutingTable {
 
     /** Returns the error message for a node of another cluster. */
     String mismatch(String node, ByteString other) {
-        return node + " belongs to another cluster, " + ClusterChoice.name(other) + ", not to "
-                + ClusterChoice.name(choice.chosen());
+        return node + " belongs to another cluster, " + ClusterChoice.name(other)
+                + "; the expected cluster is " + ClusterChoice.name(choice.chosen());
     }
 
     /** Returns an error message if the handshake reply is from another cluster, otherwise null. */
@@ -268,7 +268,7 @@ final class RoutingTable {
 
     private Advice twoClusters() {
         return Advice.of(
-                "the endpoints lead to two clusters, " + choice.describe(),
+                "the endpoints lead to two clusters: " + choice.describe(),
                 "list the endpoints of one cluster only, or add --cluster ID");
     }
 

@@ -49,7 +49,8 @@ public final class FileSystemRisk {
                 ? null
                 : Advice.of(
                         "the data of " + node + " is on " + type + ", so " + risk,
-                        "unless this is a test, move it to a local disk or a persistent volume");
+                        "unless this is a test, move the data directory to a local disk or a"
+                                + " persistent volume");
     }
 
     /**
@@ -66,7 +67,7 @@ public final class FileSystemRisk {
         return switch (type) {
             case "tmpfs", "ramfs", "devtmpfs" -> new Traits("a reboot erases it", true);
             case "overlay", "aufs", "fuse.fuse-overlayfs" ->
-                new Traits("it is deleted with its container", !type.startsWith("fuse"));
+                new Traits("removing the container erases it", !type.startsWith("fuse"));
             case "nfs", "nfs4", "cifs", "smb3", "smbfs" ->
                 new Traits("fsync and file locking depend on a remote server", false);
             case "virtiofs", "9p" -> new Traits("fsync and file locking depend on the host", false);

@@ -141,7 +141,7 @@ public final class TextFile implements Closeable {
         in.reset();
         if (first == 0 && second == 0) {
             throw new InvalidInputException(
-                    name + " is not a text file: it starts with zero bytes",
+                    name + " is not a text file: it starts with NUL bytes",
                     "check that this is the right file");
         }
         if (first == 0xff && second == 0xfe || first > 0 && second == 0) {

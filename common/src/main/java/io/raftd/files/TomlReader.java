@@ -106,7 +106,7 @@ public final class TomlReader {
         if (earlier != null) {
             throw new InvalidInputException(
                     origin("[" + String.join(".", key) + "]") + " is already at line " + earlier,
-                    "move its settings there, and remove this header");
+                    "move the settings under the first header, and remove the duplicate");
         }
     }
 
@@ -229,8 +229,8 @@ public final class TomlReader {
                     name,
                     line,
                     "the value " + word + " is not valid TOML",
-                    "write " + word.matches("(?i)true|yes|on") + " if the setting is true or false;"
-                            + " otherwise write \"" + word + "\"");
+                    "write " + word.matches("(?i)true|yes|on") + " for a boolean setting, or \""
+                            + word + "\" in quotes for a string");
         }
         if (word.matches("[+-]?0[\\d_].*")) {
             throw error("the value " + word + " needs quotes");

@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 public enum ErrorCode {
     OK(0, 0, "done"),
     FAILED(1, 1, "the command failed", "nothing changed"),
-    USAGE(2, 2, "invalid option or value, or no confirmation"),
+    USAGE(2, 2, "invalid option or value, or missing confirmation"),
     UNREACHABLE(3, 3, "no node answered in time", "nothing changed"),
     NO_LEADER(4, 4, "no leader", "the request was not accepted"),
     NO_QUORUM(5, 4, "no quorum", "the request was not accepted"),
-    NOT_LEADER(6, 4, "another node leads", "the request was not accepted"),
-    DEGRADED(7, 5, "the check found the cluster degraded"),
+    NOT_LEADER(6, 4, "the node is not the leader", "the request was not accepted"),
+    DEGRADED(7, 5, "the check found that the cluster is degraded"),
     WAIT_TIMED_OUT(8, 5, "the condition was not met in time"),
     REFUSED(9, 6, "refused by a safety check"),
     NOT_FOUND(10, 7, "the key, node or file does not exist"),
@@ -27,12 +27,12 @@ public enum ErrorCode {
     BUSY(17, 1, "too many requests in progress", "nothing changed"),
     NO_SPACE(18, 1, "no disk space for new entries", "nothing changed"),
     SESSION_EXPIRED(19, 1, "the session expired", "this attempt changed nothing"),
-    TOO_LARGE(20, 2, "over the size limit", "nothing changed"),
+    TOO_LARGE(20, 2, "a size limit was exceeded", "nothing changed"),
     INVALID(21, 2, "invalid request", "nothing changed"),
     INTERRUPTED(22, 130, "interrupted"),
     MISMATCH(23, 6, "wrong cluster, node or version"),
     REMOVED(24, 6, "the node was removed from the cluster"),
-    STATE_FULL(25, 1, "the state is at its size limit", "nothing changed");
+    STATE_FULL(25, 1, "the key-value store is full", "nothing changed");
 
     private static final ErrorCode[] CODES = values();
 

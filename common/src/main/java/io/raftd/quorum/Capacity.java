@@ -19,6 +19,6 @@ public record Capacity(long bytes, long limit) {
         return nodeLimit == 0 || nodeLimit >= limit || bytes < nodeLimit - nodeLimit / 100
                 ? null
                 : node + " is too small for the data: it can hold " + Phrases.size(nodeLimit)
-                        + ", and the state uses " + Phrases.size(bytes);
+                        + ", but the cluster already stores " + Phrases.size(bytes);
     }
 }

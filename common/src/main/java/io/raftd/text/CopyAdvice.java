@@ -8,16 +8,16 @@ public final class CopyAdvice {
 
     public static Advice of(String id, String original) {
         return new Advice(
-                "this " + id + " is a copy of the node that runs at " + original,
+                "this instance of " + id + " is a copy of the node that is running at " + original,
                 List.of(
-                        Step.of("to make it a separate cluster, stop all copies, and run on"
-                                + " one of them:"),
+                        Step.of("to turn the copy into a separate cluster, stop all copied nodes,"
+                                + " and run these commands on one of them:"),
                         Step.run("snapshot", "save", "copy.snap", "--data-dir", "DIR"),
                         Step.run(
                                 List.of("snapshot", "restore", "copy.snap", "--data-dir", "NEW"),
                                 List.of("--id", id, "--listen", "HOST:PORT")),
-                        Step.of("to move " + id + " instead, stop both, and keep the one that"
-                                        + " has the newer writes:")
+                        Step.of("to move " + id + " instead, stop both instances, compare their"
+                                        + " logs, and keep the one that has the newer writes:")
                                 .command("log", "show", "--data-dir", "DIR")));
     }
 }

@@ -25,11 +25,11 @@ final class CaConstraints {
         if (leaf.equals(authority)) {
             return null;
         }
-        String start = Certificates.describe(leaf) + " comes from the CA '";
+        String start = Certificates.describe(leaf) + " chains to the CA '";
         for (X509Certificate ca : path.subList(1, path.size())) {
             if (!side.isAllowedBy(ca)) {
                 return start + Certificates.shortName(ca)
-                        + "', which is not allowed to certify a TLS " + side;
+                        + "', which is not allowed to issue TLS " + side + " certificates";
             }
         }
         String problem = ofAuthority(authority, path.subList(0, path.size() - 1));
@@ -51,11 +51,11 @@ final class CaConstraints {
                 .filter(ca -> !Certificates.isSelfIssued(ca))
                 .count();
         if (intermediates > maxIntermediates(authority)) {
-            return "whose path length is limited to " + maxIntermediates(authority);
+            return "whose path length limit of " + maxIntermediates(authority) + " is exceeded";
         }
         for (X509Certificate certificate : below) {
             if (!permitsNames(authority, certificate, certificate.equals(below.getFirst()))) {
-                return "whose name constraints forbid one of the names in '"
+                return "whose name constraints forbid a name in the certificate '"
                         + Certificates.shortName(certificate) + "'";
             }
         }

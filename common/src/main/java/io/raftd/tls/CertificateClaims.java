@@ -62,8 +62,8 @@ public record CertificateClaims(
         } catch (CertificateParsingException | IllegalArgumentException e) {
             throw new TlsException(
                     Certificates.describe(certificate) + " has an invalid name: " + e.getMessage(),
-                    "get a certificate with a single URI raftd:node:ID or"
-                            + " raftd:client:ROLE, or with none");
+                    "get a certificate that has at most one raftd: URI, in the form"
+                            + " raftd:node:ID or raftd:client:ROLE");
         }
     }
 

@@ -63,7 +63,7 @@ public final class Pem {
         } catch (IOException e) {
             throw new TlsException(
                     "cannot read " + file + ": " + FileProblem.reason(e),
-                    "check the path and its owner");
+                    "check the path and its permissions");
         }
     }
 

@@ -84,7 +84,7 @@ public final class TlsCredentials {
         if (own != null && !own.isPair()) {
             throw new TlsException(
                     files.key() + " does not match " + own,
-                    "copy the certificate and its key together");
+                    "use the private key that belongs to this certificate");
         }
     }
 

@@ -88,8 +88,8 @@ public record TrustedAuthorities(List<X509Certificate> certificates, String orig
             throw new TlsException(
                     Certificates.describe(leaf) + " is not valid for a TLS " + side,
                     signs
-                            ? "a node needs the usages serverAuth and clientAuth, and a client"
-                                    + " needs clientAuth"
+                            ? "get a certificate with the right extended key usage: serverAuth and"
+                                    + " clientAuth for a node, or clientAuth for a client"
                             : "get a certificate with the key usage digitalSignature");
         }
     }
@@ -130,7 +130,8 @@ public record TrustedAuthorities(List<X509Certificate> certificates, String orig
         checkDates(path.get(length), now);
         String violation = CaConstraints.violation(path, side);
         if (violation != null) {
-            throw new TlsException(violation, "get a certificate that its CA is allowed to issue");
+            throw new TlsException(
+                    violation, "get a certificate that satisfies the CA's constraints");
         }
         return new CertificatePath(path);
     }
@@ -143,7 +144,8 @@ public record TrustedAuthorities(List<X509Certificate> certificates, String orig
                         + (unknown
                                 ? " is not signed by a CA in " + origin
                                 : " is invalid: " + cause.getMessage()),
-                "use certificates from the same CA, and compare them with: raftctl tls show DIR");
+                "use certificates from the same CA on both sides, and check their issuers with:"
+                        + " raftctl tls show DIR");
     }
 
     private X509Certificate validate(List<X509Certificate> path, Instant now)

@@ -51,7 +51,8 @@ public final class Times {
             return parseNormalized(time, now);
         } catch (DateTimeException | InvalidInputException e) {
             throw new InvalidInputException(
-                    "'" + text + "' is not a valid time", "24h or " + now.truncatedTo(DAYS));
+                    "'" + text + "' is not a valid time",
+                    "use a duration such as 24h, or a timestamp such as " + now.truncatedTo(DAYS));
         }
     }
 

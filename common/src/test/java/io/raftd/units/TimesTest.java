@@ -49,7 +49,9 @@ class TimesTest {
     void rejectsInvalidAndAmbiguousTimes(String text) {
         var error = catchThrowableOfType(InvalidInputException.class, () -> Times.parse(text, NOW));
         assertThat(error).hasMessage("'" + text + "' is not a valid time");
-        assertThat(error.next()).isEqualTo("24h or 2027-03-13T00:00:00Z");
+        assertThat(error.next())
+                .isEqualTo("use a duration such as 24h, or a timestamp such as"
+                        + " 2027-03-13T00:00:00Z");
     }
 
     @Test

@@ -56,7 +56,8 @@ class ClusterOptionTest {
         Cli cli = cluster.cli().with("RAFTCTL_CLUSTER", OTHER);
         Result refused = cli.run("kv", "put", "a", "1");
         assertThat(refused.exit()).isEqualTo(6);
-        assertThat(refused.err()).contains("belongs to another cluster, " + ID, "not to " + OTHER);
+        assertThat(refused.err())
+                .contains("belongs to another cluster, " + ID, "expected cluster is " + OTHER);
         assertThat(cli.run("bench", "put", "--duration", "1s").exit()).isEqualTo(6);
         assertThat(writes).hasValue(0);
         // The flag overrides the environment variable.

@@ -13,7 +13,7 @@ class FileSystemIT extends ScriptedNode {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         tmpfs   | size=1g                            | a reboot
-        overlay | lowerdir=low,upperdir=up,workdir=w | its container
+        overlay | lowerdir=low,upperdir=up,workdir=w | the container
         """)
     void checkStartAndDoctorWarnAndSucceed(String type, String options, String loss)
             throws IOException {

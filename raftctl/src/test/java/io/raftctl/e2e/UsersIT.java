@@ -54,7 +54,7 @@ class UsersIT {
         role grant-permission app read b a               | 2 | does not come after
         role grant-permission app read x --from-key      | 0 | from 'x' on
         role grant-permission writer read x              | 6 | built in
-        role revoke-permission app app/x -y              | 7 | not for exactly the key
+        role revoke-permission app app/x -y              | 7 | exactly matches the key
         role revoke-permission app x --from-key -y       | 0 | Revoked read
         role revoke-permission app x --from-key -y       | 0 | unchanged
         user grant-role app ap                           | 7 | no role 'ap'

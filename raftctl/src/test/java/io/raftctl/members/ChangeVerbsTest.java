@@ -261,7 +261,7 @@ class ChangeVerbsTest {
     @Test
     void updateRefusesACopyWhileTheOriginalRuns() {
         FakeNode copy = cluster.copy(cluster.node(3));
-        refused(member("update", "n3", copy.address()), 6, "this n3 is a copy");
+        refused(member("update", "n3", copy.address()), 6, "instance of n3 is a copy");
         assertThat(cluster.changes()).isEmpty();
     }
 

@@ -65,7 +65,8 @@ final class TxnReads {
         throw RaftdException.of(
                 ErrorCode.UNKNOWN_OUTCOME,
                 "the transaction took effect at revision " + result.getRevision()
-                        + ", but the rest of its large answer was lost: " + failure.getMessage());
+                        + ", but not all of its results could be fetched: "
+                        + failure.getMessage());
     }
 
     private boolean changedKeys() {

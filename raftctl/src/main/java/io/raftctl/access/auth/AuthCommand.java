@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class AuthCommand extends VerbGroup {
     public AuthCommand() {
         super("""
-                Turn logins on or off
+                Turn authentication on or off
                 While authentication is on, a client needs a password or a certificate.
                 $ raftctl auth status
                 $ raftctl auth enable

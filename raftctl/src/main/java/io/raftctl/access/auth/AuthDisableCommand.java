@@ -9,9 +9,9 @@ final class AuthDisableCommand extends ChangeVerb {
     AuthDisableCommand() {
         super(Effect.CHANGES_CLUSTER, """
                 Stop asking for passwords
-                The users and roles stay, and certificates keep their roles. If a node uses TLS and
-                other machines can reach it, it will refuse clients that have no certificate, unless
-                it runs with --insecure.
+                Users and roles are kept, and certificates still grant their roles. A node that uses
+                TLS and is reachable from other machines will refuse clients without a certificate,
+                unless the node runs with --insecure.
                 $ raftctl auth disable --user root
                 """);
     }
@@ -23,9 +23,9 @@ final class AuthDisableCommand extends ChangeVerb {
                                 "turn authentication off",
                                 "Authentication is off",
                                 change(Action.DISABLE))
-                        .losing("Clients without a certificate will be refused, unless a node"
-                                + " listens only on loopback or has --insecure. Such a"
-                                + " node gives them full access.")
+                        .losing("Clients without a certificate will have full access on nodes that"
+                                + " listen only on loopback or run with --insecure. All other"
+                                + " nodes will refuse those clients.")
                 : Plan.NOTHING;
     }
 }

@@ -65,7 +65,7 @@ final class KeyArguments {
         if (Arrays.compareUnsigned(first, after) >= 0) {
             throw Failure.usage(
                             "END '" + end.get() + "' does not come after KEY '" + key.get() + "'")
-                    .withNext("pass a later END, or use --prefix or --from-key");
+                    .withNext("pass an END that sorts after KEY, or use --prefix or --from-key");
         }
         return new KeyRange(first, after);
     }

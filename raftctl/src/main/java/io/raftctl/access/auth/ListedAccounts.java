@@ -54,7 +54,10 @@ record ListedAccounts(AccountList list) {
         checkRole(name);
         return findStoredRole(name)
                 .orElseThrow(
-                        () -> new Failure(ErrorCode.REFUSED, "the role '" + name + "' is built in")
+                        () -> new Failure(
+                                        ErrorCode.REFUSED,
+                                        "the role '" + name + "' is built in, and cannot be"
+                                                + " changed or deleted")
                                 .withNext(Step.of("add a role of your own:")
                                         .command("role", "add", "NAME")));
     }

@@ -22,10 +22,10 @@ final class NewPassword {
 
     NewPassword(Syntax syntax) {
         file = syntax.path("--new-password-file FILE", """
-                the password to set, or - for stdin; the default is %s, or else a prompt
+                read the new password from FILE (- for stdin) instead of %s or a prompt
                 """.formatted(VARIABLE));
         none = syntax.flag("--no-password", """
-                the user logs in only with a certificate issued in that name
+                set no password, so logging in requires a certificate issued in the user's name
                 """);
     }
 
@@ -76,7 +76,8 @@ final class NewPassword {
         if (bytes == 0 || bytes > MAX_BYTES) {
             throw Failure.usage("the new password has an invalid length: " + bytes + " bytes")
                     .unchanged()
-                    .withNext("use 1 to " + MAX_BYTES + " bytes, or --no-password");
+                    .withNext("use a password of 1 to " + MAX_BYTES + " bytes, or pass"
+                            + " --no-password");
         }
         return password;
     }

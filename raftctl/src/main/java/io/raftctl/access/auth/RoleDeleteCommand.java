@@ -29,7 +29,7 @@ final class RoleDeleteCommand extends ChangeVerb {
                         "delete " + what,
                         "Deleted " + what,
                         change(Action.DELETE_ROLE).setRole(role.get()))
-                .losing("It is granted to "
+                .losing("The role is granted to "
                         + Phrases.count(now.holders(role.get()).size(), "user") + ".");
     }
 }

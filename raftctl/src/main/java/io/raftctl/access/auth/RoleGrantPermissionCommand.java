@@ -28,7 +28,7 @@ final class RoleGrantPermissionCommand extends ChangeVerb {
     RoleGrantPermissionCommand() {
         super(Effect.CHANGES_CLUSTER, """
                 Let a role read or write keys
-                If the role already has a permission for exactly these keys, it is replaced. Locks
+                The new permission replaces any that the role has for the same key range. Locks
                 are stored under /raftctl/locks/, and the jobs of 'raftctl once' under
                 /raftctl/once/.
                 $ raftctl role grant-permission app readwrite app/ --prefix

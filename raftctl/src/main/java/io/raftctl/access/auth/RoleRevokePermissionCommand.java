@@ -41,7 +41,7 @@ final class RoleRevokePermissionCommand extends ChangeVerb {
                                 change(Action.REVOKE_PERMISSION)
                                         .setRole(role.get())
                                         .setPermission(each))
-                        .losing("Its users lose that permission immediately.");
+                        .losing("Users with this role lose the permission immediately.");
             }
         }
         // "unchanged" would claim that the role has no right to these keys.
@@ -51,7 +51,8 @@ final class RoleRevokePermissionCommand extends ChangeVerb {
                 throw new Failure(
                                 ErrorCode.NOT_FOUND,
                                 "the role '" + role.get() + "' has a permission for "
-                                        + KeyArguments.text(other) + ", but not for exactly "
+                                        + KeyArguments.text(other)
+                                        + ", but none that exactly matches "
                                         + KeyArguments.text(range))
                         .unchanged()
                         .withNext(Step.run("role", "get", role.get()));
