@@ -45,7 +45,7 @@ public final class DashboardCommand extends Verb {
             .orElse(Duration.ofSeconds(1));
     private final Flag ascii = syntax.flag("--ascii", "draw only ASCII characters");
     private final Flag noMouse =
-            syntax.flag("--no-mouse", "leave the mouse to the terminal, for selecting text");
+            syntax.flag("--no-mouse", "do not capture the mouse, so that you can select text");
     private final Flag once = syntax.flag("--once", "print one screen as text and exit");
     private final Value<StartView> view = syntax.option(
                     "--view VIEW", StartView.class, StartView::parse, """
@@ -53,12 +53,12 @@ public final class DashboardCommand extends Verb {
             """)
             .orElse(StartView.OVERVIEW);
     private final Option<Path> record = syntax.path("--record FILE", """
-            save a recording to a new file. If FILE is -, the recording goes to stdout, and the
-            dashboard is not shown
+            record the dashboard to a new file, for --replay. If FILE is -, the recording goes to
+            stdout, and the dashboard is not shown
             """);
     private final Option<Path> replay = syntax.path("--replay FILE", """
-            play a recording, which you can pause, step and speed up. If FILE is -, it is read from
-            stdin, and you must also pass --once
+            play a recording, which you can pause, step and speed up. If FILE is -, the recording is
+            read from stdin, and you must also pass --once
             """).offline();
 
     public DashboardCommand() {
@@ -67,10 +67,10 @@ public final class DashboardCommand extends Verb {
                 The first line says whether all is well and how many more voters can fail. Ten
                 views show the nodes, elections, network, log, events, speed, locks, keys, clients
                 and snapshots. Press ? to list the keyboard shortcuts, and q to quit.
-                In the Log view, press / to search the whole log. Seven keys change the cluster: T
-                transfers leadership, S takes a snapshot, I installs one, A adds a member, R removes
-                one, X replaces one, and U undoes a write. Before each change, the dashboard shows
-                the expected effect and asks for confirmation.
+                In the Log view, press / to search the whole log. Seven shortcuts change the
+                cluster: T transfers leadership, S takes a snapshot, I installs one, A adds a
+                member, R removes one, X replaces one, and U undoes a write. Before each change, the
+                dashboard shows the expected effect and asks for confirmation.
                 Press ':' to type any other command, as in raftctl shell. For example, 'context
                 NAME' switches to another cluster. Press B to save a backup.
 
@@ -137,7 +137,7 @@ public final class DashboardCommand extends Verb {
     private void checkTerminal() {
         if (globals().invocation().isNested()) {
             throw Failure.usage("the dashboard cannot run inside raftctl shell")
-                    .withNext("dashboard --once, or leave the shell first");
+                    .withNext("run 'dashboard --once' instead, or leave the shell first");
         }
         Step next = replay.get() == null ? Step.run("dashboard", "--once") : Step.of("add --once");
         if (!globals().console().isTerminal("STDIN") || !globals().console().isTerminal("STDOUT")) {

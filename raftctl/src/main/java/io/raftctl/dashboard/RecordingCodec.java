@@ -200,7 +200,8 @@ final class RecordingCodec {
                         parser.parseFrom(Base64.getDecoder().decode(node.string("report"))));
             }
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException("a report of " + name + " cannot be decoded", e);
+            throw new IllegalArgumentException(
+                    "a node's '" + name + "' report cannot be decoded", e);
         }
         return reports;
     }
@@ -220,7 +221,7 @@ final class RecordingCodec {
                     contact(node),
                     error == null ? Advice.NONE : WireText.advice(error));
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException("a status cannot be decoded", e);
+            throw new IllegalArgumentException("a node's status cannot be decoded", e);
         }
     }
 
@@ -259,7 +260,8 @@ final class RecordingCodec {
                     .forEach(lines::add);
         }
         if (lines.size() != kept) {
-            throw new IllegalArgumentException("entries are missing before this line");
+            throw new IllegalArgumentException(
+                    "it refers to log entries that are missing from earlier lines");
         }
         lines.addAll(lines(log, "lines"));
         return new RecentEntries(

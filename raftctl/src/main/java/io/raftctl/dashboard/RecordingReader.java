@@ -81,7 +81,8 @@ final class RecordingReader implements Closeable {
             }
             if (header.number("format") != FORMAT) {
                 throw Failure.usage(name + " uses the unsupported recording format "
-                                + header.number("format") + "; this raftctl plays format " + FORMAT)
+                                + header.number("format") + "; this raftctl supports only format "
+                                + FORMAT)
                         .withNext("play it with raftctl " + header.string("version"));
             }
             refreshMs = header.number("refreshMs");
@@ -137,7 +138,7 @@ final class RecordingReader implements Closeable {
             error = new Failure(
                             ErrorCode.CORRUPT,
                             place + ": the line is damaged: " + cause.getMessage())
-                    .withNext("copy the recording again");
+                    .withNext("if this file is a copy, copy the original recording again");
         }
     }
 

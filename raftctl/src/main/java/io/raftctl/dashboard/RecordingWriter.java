@@ -105,7 +105,7 @@ final class RecordingWriter implements Closeable {
             file.setLength(length);
             return "";
         } catch (IOException e) {
-            return "; its last line is incomplete: " + e.getMessage();
+            return "; the incomplete last line could not be removed: " + e.getMessage();
         }
     }
 

@@ -243,7 +243,7 @@ final class VerbActionRunner implements ActionRunner, Closeable {
                     2 * VerbRun.EXIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             if (!ended) {
                 Step status = SuggestedCommands.of(globals).address(Step.run("status"));
-                globals.say("The change may still happen; check with " + status);
+                globals.say("The change may still take effect; check with " + status);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -165,7 +165,8 @@ final class VerbShell implements CommandShell, Closeable {
                 if (running.run.changes()) {
                     running.run.error().forEach(globals::say);
                     if (running.verb.isAlive()) {
-                        globals.say("The command has not stopped, so its change may still happen");
+                        globals.say(
+                                "The command did not stop, so its change may still take effect");
                     }
                 }
             }

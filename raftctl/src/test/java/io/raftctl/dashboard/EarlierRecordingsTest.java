@@ -68,7 +68,7 @@ class EarlierRecordingsTest {
         Replay replay = new Replay("third-release").until("healthy");
         assertThat(replay.type("6").screen(120, 40))
                 .containsPattern("Requests per second ─+ \\d+ ─");
-        assertThat(replay.type("9").screen(80, 24)).contains("No node reports its clients");
+        assertThat(replay.type("9").screen(80, 24)).contains("Cannot list the clients");
     }
 
     @ParameterizedTest

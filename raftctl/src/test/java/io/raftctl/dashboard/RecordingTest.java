@@ -226,7 +226,7 @@ class RecordingTest {
         Path file = Files.write(directory.resolve("bad"), lines);
         try (RecordingReader recording = RecordingReader.open(file)) {
             assertThat(all(recording)).hasSize(1);
-            assertThat(recording.error()).hasMessageContaining("entries are missing");
+            assertThat(recording.error()).hasMessageContaining("entries that are missing");
         }
     }
 

@@ -88,17 +88,17 @@ final class TroubleCheck implements Rule {
         return repeated(
                 FindingCode.REPEATED_CRASHES,
                 node,
-                " has crashed or was killed",
+                " crashed or was killed",
                 crashes,
                 "started",
-                "read the log of raftd and of the kernel on " + node);
+                "check raftd's log and the kernel log on " + node);
     }
 
     private static Finding pauses(String node, List<Incident> pauses) {
         return repeated(
                 FindingCode.REPEATED_PAUSES,
                 node,
-                " was paused for up to " + longest(pauses),
+                " was paused (for up to " + longest(pauses) + ")",
                 pauses,
                 "paused",
                 "check " + node + " for swapping, CPU limits and a full heap");
@@ -110,12 +110,12 @@ final class TroubleCheck implements Rule {
         return repeated(
                 FindingCode.UNSTEADY_CONTACT,
                 node,
-                (silent ? " lost contact with the leader for up to " : " fell behind by up to ")
-                        + longest(lapses),
+                (silent ? " lost contact with the leader (for up to " : " fell behind (by up to ")
+                        + longest(lapses) + ")",
                 lapses,
                 "quorum_changed,election_timeout,slow_write",
-                "check " + node + " for packet loss and for load on its "
-                        + (silent ? "CPU" : "disk"));
+                "check " + node + " for packet loss and high " + (silent ? "CPU" : "disk")
+                        + " load");
     }
 
     private static String longest(List<Incident> incidents) {
@@ -133,7 +133,7 @@ final class TroubleCheck implements Rule {
         return Finding.of(
                         code,
                         node,
-                        node + what + ", " + incidents.size() + " times in 10 minutes",
+                        node + what + " " + incidents.size() + " times in 10 minutes",
                         Step.run("events", "--since", "10m", "--type", eventTypes))
                 .first(Step.of(remedy))
                 .groupedBy(what, incidents.size())

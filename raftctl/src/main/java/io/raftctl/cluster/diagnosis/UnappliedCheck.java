@@ -35,7 +35,8 @@ final class UnappliedCheck implements Rule {
                         node + " needs a restart for " + Phrases.and(settings),
                         Step.run("member", "can-stop", node))
                 .advising(List.of(
-                        Step.note("A reload cannot apply that configuration change."),
+                        Step.note("The configuration has changed in a way that a reload cannot"
+                                + " apply."),
                         Step.of("restart " + node + ", or undo the change and reload")))
                 .groupedBy(settings)
                 .with("settings", settings);
@@ -47,15 +48,15 @@ final class UnappliedCheck implements Rule {
         return Finding.of(
                         FindingCode.CERTIFICATE_LACKS_ADDRESS,
                         node,
-                        node + " is at " + host + ", but its certificate is valid only for "
-                                + Phrases.and(hosts),
+                        node + " has the address " + host
+                                + ", but its certificate is valid only for " + Phrases.and(hosts),
                         issue)
                 .advising(List.of(
-                        Step.note("Clients that check the address, such as etcd's, will"
+                        Step.note("Clients that verify the host name, such as etcdctl, will"
                                 + " reject the certificate."),
                         issue,
-                        Step.of("copy DIR/" + node + " to " + node
-                                + ", which loads it automatically")))
+                        Step.of("copy the files in DIR/" + node + " to " + node
+                                + "; the node loads them automatically")))
                 .with("host", host)
                 .with("certificateHosts", hosts);
     }

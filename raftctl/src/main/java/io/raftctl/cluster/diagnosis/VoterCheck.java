@@ -42,15 +42,16 @@ final class VoterCheck implements Rule {
         holders.forEach((listed, nodes) -> findings.add(Finding.of(
                         FindingCode.STALE_BOOTSTRAP,
                         nodes,
-                        Phrases.and(listed) + " would create a second cluster on "
+                        Phrases.and(listed) + " would create a second cluster if restarted with "
                                 + (listed.size() == 1 ? "an empty disk" : "empty disks"),
                         Step.run("member", "list"))
                 .advising(List.of(
-                        Step.note("The voters that are missing from --bootstrap can form"
-                                + " a quorum on their own."),
+                        Step.note("The voters that --bootstrap does not list would still have a"
+                                + " quorum, so both clusters would accept writes."),
                         Step.of("from now on, start " + Phrases.and(nodes)
                                 + " without --bootstrap: raftd restart --data DIR"),
-                        Step.of("under a supervisor, change --bootstrap to --join, and restart")))
+                        Step.of("if a supervisor such as systemd runs raftd, change --bootstrap to"
+                                + " --join in its configuration, and restart the node")))
                 .groupedBy(listed)
                 .with("bootstrap", listed)));
     }
@@ -67,7 +68,8 @@ final class VoterCheck implements Rule {
                                     + " If its disk fails, data is lost."),
                             Step.of("add two more voters:").command(add))));
         } else if (voters % 2 == 0) {
-            String message = voters + " voters tolerate no more failures than " + (voters - 1);
+            String message =
+                    voters + " voters tolerate no more failures than " + (voters - 1) + " would";
             findings.add(with(view, FindingCode.EVEN_VOTERS, message)
                     .advising(List.of(Step.of("add one more voter:").command(add))));
         }

@@ -44,7 +44,7 @@ final class ZoneCheck implements Rule {
             findings.add(Finding.of(
                             FindingCode.ZONE_UNSET,
                             unset,
-                            "only some voters have a zone; it is missing on " + Phrases.and(unset),
+                            "some voters have a zone, but none is set on " + Phrases.and(unset),
                             Step.run("status"))
                     .advising(List.of(
                             Step.of("set raftd's --zone option on " + Phrases.and(unset)))));
@@ -61,10 +61,12 @@ final class ZoneCheck implements Rule {
         steps.add(
                 allAnswer
                         ? change(view, zones, crowd)
-                        : Step.note("To get advice, start the voters that are down."));
+                        : Step.note("Start the voters that are down, then run doctor again to see"
+                                + " how to spread the voters across zones."));
         int left = voters % 2 == 0 ? crowd.size() : crowd.size() - 1;
         if (allAnswer && left > voters / 2) {
-            steps.add(Step.note("One change is not enough, so run doctor again afterwards."));
+            steps.add(Step.note(
+                    "More than one membership change is needed, so run doctor again afterwards."));
         }
         return Finding.of(
                         FindingCode.ZONE_HOLDS_QUORUM,
@@ -72,7 +74,7 @@ final class ZoneCheck implements Rule {
                                 .flatMap(zone -> zones.votersIn(zone).stream())
                                 .map(NodeView::name)
                                 .toList(),
-                        "the cluster would lose its quorum if zone " + Phrases.or(fatal) + " fails",
+                        "the cluster will lose its quorum if zone " + Phrases.or(fatal) + " fails",
                         Step.run("status"))
                 .advising(steps)
                 .with("zones", fatal)

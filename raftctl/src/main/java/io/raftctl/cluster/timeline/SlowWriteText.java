@@ -38,7 +38,7 @@ public final class SlowWriteText {
             case "queue", "commit", "reply" ->
                 "a write waits " + time + " for " + node + "'s event loop";
             case "apply" -> node + " takes " + time + " to apply a write";
-            default -> node + " takes " + time + " for the step " + step;
+            default -> node + " takes " + time + " in the " + step + " step";
         };
     }
 

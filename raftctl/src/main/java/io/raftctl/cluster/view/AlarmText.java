@@ -37,11 +37,12 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                 id + " cannot use its new TLS files and is still using the old ones: "
                         + WireAdvice.problem(node.getTls()).summary();
             case ACCEPTS_PLAIN -> id + " accepts connections without TLS";
-            case ACCEPTS_ANONYMOUS -> id + " gives full access to clients without a certificate";
+            case ACCEPTS_ANONYMOUS ->
+                id + " gives full access to clients that present no certificate";
             case RELOAD_FAILED ->
                 id
                         + " could not reload its configuration, and is still using the"
-                        + " old deny and [roles] settings: "
+                        + " old 'deny' and [roles] settings: "
                         + node.getTls().getFailedReload();
             case RULE_MATCHES_NOTHING -> "on " + id + ", " + node.getTls().getFlawedRule();
             case DISK_STALLED ->
@@ -50,7 +51,7 @@ public record AlarmText(String state, boolean critical, String message, List<Str
             case SNAPSHOT_DAMAGED ->
                 id + " has detected that its snapshot is damaged: " + node.getSnapshotDamage();
             case FILES_LOST ->
-                id + " has lost files, and "
+                id + " has lost data files and "
                         + (node.getRepairStuck() ? "cannot rewrite" : "is rewriting") + " them: "
                         + node.getLostFiles();
             case DIRECTORY_LOST ->
@@ -71,26 +72,29 @@ public record AlarmText(String state, boolean critical, String message, List<Str
     /** Returns what to do about one alarm of the node. */
     public static List<Step> steps(String code, Status node) {
         String id = node.getNode();
-        String noRestart = "do not restart " + id + " until then: it would fail to start";
+        String noRestart = "do not restart " + id + " until this is fixed: it would not start";
 
         return switch (AlarmCode.of(code)) {
             case NO_SPACE ->
-                List.of(Step.manual(ManualAction.FREE_DISK, "free space on that disk", id)
+                List.of(Step.manual(ManualAction.FREE_DISK, "free up disk space", id)
                         .thenRun("wait", "caught-up=" + id));
             case DIVERGED ->
                 List.of(
-                        Step.note("A data directory was probably restored from an old copy."),
+                        Step.note("One node's data directory was probably restored from an old"
+                                + " copy."),
                         Step.run("log", "compare"),
-                        Step.note("if the log of " + id
-                                + " is wrong: restart it on an empty directory"),
+                        Step.note("if " + id + " has the wrong log, restart " + id
+                                + " with an empty data directory"),
                         Step.note("then:").command("member", "replace", id, id));
             case CERTIFICATE_EXPIRES ->
                 node.getTls().getSigner().startsWith("raftd CA ")
                         ? List.of(Step.run("tls", "renew", "DIR", id))
-                        : List.of(Step.of("have your CA renew it, and replace the files on " + id));
+                        : List.of(Step.of("have your CA renew the certificate, and replace the TLS"
+                                + " files on " + id));
             case CERTIFICATE_UNUSABLE ->
                 List.of(
-                        Step.of("copy all three files to " + id + " again, then:")
+                        Step.of("copy the certificate, key and CA files to " + id
+                                        + " again, then:")
                                 .command("health"),
                         Step.note(noRestart));
             case ACCEPTS_PLAIN ->
@@ -98,31 +102,33 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                         + " with --accept-plain=false"));
             case ACCEPTS_ANONYMOUS ->
                 List.of(
-                        Step.of("add root and your other users, then:").command("auth", "enable"),
+                        Step.of("create the root user and your other users, then:")
+                                .command("auth", "enable"),
                         Step.note("or restart " + id + " with --client-certs required"));
             case RELOAD_FAILED ->
                 List.of(
-                        Step.of("correct the file (test it with raftd check), then send " + id
-                                + " SIGHUP"),
+                        Step.of("correct the configuration file, test it with raftd check, and then"
+                                + " send SIGHUP to " + id),
                         Step.note(noRestart));
             case RULE_MATCHES_NOTHING ->
                 List.of(
-                        Step.of("fix the rule with a name or subject from:")
+                        Step.of("correct the rule; to see a certificate's names and subject, run:")
                                 .command("tls", "show", "FILE", "-o", "wide"),
-                        Step.of("send " + id + " SIGHUP"));
+                        Step.of("send SIGHUP to " + id));
             case DISK_STALLED ->
                 List.of(Step.manual(
                                 ManualAction.MEND_DISK,
-                                "repair that disk, or reduce other load on it",
+                                "repair the disk, or reduce other load on it",
                                 id)
                         .thenRun("wait", "caught-up=" + id));
             case SNAPSHOT_DAMAGED ->
                 List.of(
                         Step.manual(
                                 ManualAction.MEND_DISK,
-                                "check that disk, and replace it if it fails",
+                                "check the disk of " + id + ", and replace it if it is faulty",
                                 id),
-                        Step.note("The alarm clears an hour after the node has a valid snapshot."));
+                        Step.note("The alarm clears one hour after the damaged snapshot has been"
+                                + " replaced."));
             case FILES_LOST, DIRECTORY_LOST ->
                 List.of(
                         Step.note("Do not kill " + id + ": it would not be able to start again."),

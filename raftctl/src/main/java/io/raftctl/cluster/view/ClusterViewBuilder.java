@@ -363,7 +363,7 @@ final class ClusterViewBuilder {
     private static String otherReplica(MemberInfo member, Status other) {
         return other.getNode().equals(member.getNode())
                 ? "it is running with a different data directory"
-                : other.getNode() + " answers at its address";
+                : "its address is used by " + other.getNode();
     }
 
     private @Nullable Progress progress(MemberInfo member) {

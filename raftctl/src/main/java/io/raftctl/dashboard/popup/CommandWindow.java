@@ -65,7 +65,7 @@ public final class CommandWindow {
         PopupWindow.drawBand(
                 canvas,
                 progress.command(),
-                state + (progress.cut() ? "; only the last part is kept" : ""),
+                state + (progress.cut() ? "; earlier output was dropped" : ""),
                 window.visible(lines, canvas.rows() - 1));
     }
 

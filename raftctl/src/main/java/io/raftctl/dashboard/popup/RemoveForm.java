@@ -75,8 +75,8 @@ public final class RemoveForm extends ActionForm {
             lines.add(PopupLine.warning("After this, one failure would stop all writes."));
             lines.add(PopupLine.detail("To replace " + name + " instead, cancel and press X."));
         }
-        lines.add(PopupLine.warning("The data directory of " + name + " can never join again. "
-                + name + " itself can rejoin with an empty directory."));
+        lines.add(PopupLine.warning(name + " can never rejoin with its current data directory,"
+                + " only with an empty one."));
         return lines;
     }
 

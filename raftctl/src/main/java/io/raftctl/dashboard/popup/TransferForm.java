@@ -96,7 +96,7 @@ public final class TransferForm extends ActionForm {
         }
         String leader = Objects.requireNonNullElse(cluster.leader(), "the leader");
         return lines(List.of(
-                "Writes pause, usually for milliseconds, at worst for seconds.",
+                "Writes usually pause for milliseconds, at worst for seconds.",
                 leader + " stays a voter and follows " + target() + ".",
                 "If " + target() + " does not take over, " + leader + " remains the leader."));
     }

@@ -502,7 +502,7 @@ public final class Dashboard {
     }
 
     void backup() {
-        message = "Enter a file, or DIR/ to have the nodes record the backup";
+        message = "Enter FILE or DIR/; only DIR/ sets the last-backup time";
         command("snapshot save ");
     }
 

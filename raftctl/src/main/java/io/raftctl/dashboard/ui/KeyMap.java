@@ -45,7 +45,7 @@ final class KeyMap {
             bind("g, Home", "first row", Dashboard::moveToStart, "g", "Home"),
             bind("G, End", "follow the newest row", Dashboard::moveToEnd, "G", "End"),
             bind("@", "log: go to index or time", Dashboard::askForPlace, "@"),
-            bind("e", "log at this row's time", Dashboard::showMoment, "e"),
+            bind("e", "show row in Log view", Dashboard::showMoment, "e"),
             bind("f", "go to where logs fork", Dashboard::showFork, "f"),
             bind("Enter", "open the selected row", Dashboard::details, "Enter"),
             bind(

@@ -48,7 +48,7 @@ final class BackupLines {
                     "To save one node's data: raftctl snapshot save FILE --stale",
                     CellStyle.PLAIN);
         } else if (!state.isSilent() && !good) {
-            block.wrap(canvas, "  ", "To make one: raftctl snapshot save DIR/", CellStyle.PLAIN);
+            block.wrap(canvas, "  ", "To back up: raftctl snapshot save DIR/", CellStyle.PLAIN);
         }
         return block;
     }

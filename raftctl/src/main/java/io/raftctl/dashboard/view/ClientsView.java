@@ -108,7 +108,7 @@ final class ClientsView implements View<ClientsView.Row> {
         TextBlock remark = new TextBlock();
         if (!missing.isEmpty()) {
             String who = missing.size() == input.state().nodes().size()
-                    ? "No node reports its clients"
+                    ? "Cannot list the clients"
                     : "Not showing the clients of " + Phrases.and(missing);
             remark.wrap(layout.inside(), "", who + ": no answer", CellStyle.FAINT);
         }

@@ -116,7 +116,7 @@ final class LocksView implements View<LocksView.Row> {
     private static TextBlock remark(Canvas canvas, LockSurvey survey) {
         TextBlock block = new TextBlock();
         if (survey.error() != null) {
-            String what = survey.locks().isEmpty() ? "Cannot list the locks: " : "As last known: ";
+            String what = survey.locks().isEmpty() ? "Cannot list the locks: " : "List is stale: ";
             return block.wrap(
                     canvas,
                     canvas.glyph(Glyph.WARNING) + " ",
@@ -124,7 +124,7 @@ final class LocksView implements View<LocksView.Row> {
                     CellStyle.WARNING);
         }
         if (survey.more()) {
-            return block.add(Spans.faint("There are more; raftctl locks lists them all"));
+            return block.add(Spans.faint("List truncated; run raftctl locks to see all"));
         }
         return survey.locks().isEmpty()
                 ? block.add(Spans.plain("No lock is held."))

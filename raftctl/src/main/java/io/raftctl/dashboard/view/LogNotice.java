@@ -14,7 +14,7 @@ record LogNotice(String text, CellStyle style) {
         if (!browser.canRead()) {
             return searches
                     ? warning((input.items().isEmpty() ? "No match in" : "Searched only")
-                            + " the entries that had been recorded up to this point")
+                            + " the entries recorded up to this point in the replay")
                     : null;
         }
         if (browser.error() != null) {

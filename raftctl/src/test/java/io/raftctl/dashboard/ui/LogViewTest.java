@@ -248,7 +248,7 @@ class LogViewTest {
                 new DashboardOptions(true, false, false, new FakePlayback(), 500, null);
         screen = new TestScreen(replay, actions, 80, 24).on(new FakeLogReader().poll(LAST));
         assertThat(type("4")).contains("Entries: only what was recorded");
-        assertThat(enter("/precious")).contains("No match in the entries that had been recorded");
+        assertThat(enter("/precious")).contains("No match in the entries recorded up to");
         assertThat(enter("@4000")).contains("The recording does not include that part of the log");
         assertThat(type("2e")).contains("The recording does not include that part of the log");
         enter("@99900");

@@ -81,7 +81,7 @@ class ConfigurationCheckTest {
         FactsFixture fixture = new FactsFixture(4);
         assertThat(fixture.codes()).containsExactly(FindingCode.EVEN_VOTERS);
         assertThat(fixture.finding(FindingCode.EVEN_VOTERS).message())
-                .isEqualTo("4 voters tolerate no more failures than 3");
+                .isEqualTo("4 voters tolerate no more failures than 3 would");
         assertThat(fixture.exit()).isZero();
     }
 
@@ -120,7 +120,7 @@ class ConfigurationCheckTest {
         FactsFixture grown = new FactsFixture();
         grown.node("n1", status -> status.addBootstrap(FactsFixture.member("n1")));
         assertThat(grown.finding(FindingCode.STALE_BOOTSTRAP).message())
-                .isEqualTo("n1 would create a second cluster on an empty disk");
+                .isEqualTo("n1 would create a second cluster if restarted with an empty disk");
         grown.node("n1", status -> status.addBootstrap(FactsFixture.member("n2")));
         assertThat(grown.codes()).isEmpty();
     }

@@ -44,7 +44,7 @@ class TroubleCheckTest {
         assertThat(Steps.labelled(finding.steps()))
                 .contains("n2 fell silent, n2 was paused (3 times).");
         assertThat(fixture.finding(FindingCode.REPEATED_PAUSES).message())
-                .startsWith("n2 was paused for up to 3");
+                .startsWith("n2 was paused (for up to 3");
         Assessment assessment = Assessment.of(fixture.poll(1));
         assertThat(assessment.verdict()).isEqualTo(Verdict.HEALTHY);
         assertThat(assessment.causes()).isEmpty();
