@@ -135,7 +135,7 @@ class CoordinationBackupIT {
             assertThat(client.fenced(lock).put("plain", "fenced")).isEqualTo(before + 4);
             assertThat(daemons.inside("kv", "watch", "--from", "" + (before + 2), "--", "false")
                             .err())
-                    .contains("exited with code 1 for the put");
+                    .contains("exited with code 1 while handling the put");
             assertThat(daemons.inside("kv", "watch", "--from", "" + (before + 1))
                             .exit())
                     .isEqualTo(7);

@@ -45,7 +45,7 @@ public final class LogPane extends Pane<LogComparisonRow> {
         long last = highest(state, LogOutline::last);
         if (place instanceof LogPlace.Index(long index) && last > 0 && index > last) {
             throw new InvalidInputException(
-                    "No entry " + index + ": the log ends at " + last, "G goes there");
+                    "No entry " + index, "press G for the last entry (" + last + ")");
         }
         LogPlace target = browser.canRead() ? place : recorded(state, place);
         filter("");

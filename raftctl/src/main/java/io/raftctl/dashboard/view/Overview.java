@@ -149,7 +149,7 @@ final class Overview implements View<NodeItem> {
             block.wrap(
                     canvas,
                     "",
-                    "Voters are changing: writes need a quorum of both the old and the new voters",
+                    "Membership change: writes need a quorum of both the old and the new voters",
                     CellStyle.PLAIN);
         }
         return block;

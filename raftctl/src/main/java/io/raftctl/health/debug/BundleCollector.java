@@ -254,7 +254,7 @@ final class BundleCollector implements Closeable {
         if (outcome.code() == ErrorCode.DENIED) {
             // Replace the node's message. It may quote the key prefix to which the user's
             // certificate is limited, and a bundle must not reveal keys.
-            throw new Failure(ErrorCode.DENIED, "only an admin may read them");
+            throw new Failure(ErrorCode.DENIED, "the admin role is required");
         }
         return Failure.check(outcome).response();
     }

@@ -28,9 +28,9 @@ final class DebugBundleCommand extends Verb {
     DebugBundleCommand() {
         super(Effect.READS_CLUSTER, """
                 Save a support bundle
-                The bundle is a tar.gz file. It has the findings of doctor, and each node's status,
-                configuration, events, messages, log statistics, threads and JVM facts. It has no
-                keys, values or secrets.
+                The bundle is a tar.gz file. It contains the findings of raftctl doctor, and each
+                node's status, configuration, events, log messages, Raft log statistics, threads and
+                JVM details. It contains no keys, values or secrets.
                 A node that does not answer is skipped after 3 times --timeout (6s by default). The
                 whole collection ends after 6 times --timeout (12s by default).
                 $ raftctl debug bundle support.tar.gz

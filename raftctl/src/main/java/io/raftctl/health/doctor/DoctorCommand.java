@@ -12,8 +12,8 @@ public final class DoctorCommand extends Verb {
     public DoctorCommand() {
         super(Effect.READS_CLUSTER, """
                 Find problems and show what to do about them
-                Polls every node, and again a second later if anything is in doubt. Also reads the
-                events that the nodes recorded. Changes nothing.
+                Polls every node. If anything looks wrong, polls again a second later to confirm
+                it. Also reads the events that the nodes recorded. Changes nothing.
                 Each cause is shown once, with a severity, a stable code and a next step. Use -o
                 wide to see all findings, the measured values and the checks.
 

@@ -44,8 +44,9 @@ final class ElectionsHistoryCommand extends Verb {
                 The column NO-LEADER-FOR shows how long the cluster had no leader.
                 A row with 'none' in the LEADER column means that the cluster lost its quorum. JSON
                 output omits such rows.
-                Below the table, each outage of 3 s or more is explained: how long nothing could
-                commit, and what began, prolonged and ended it. -o jsonl omits outages.
+                Below the table, each outage of 3 s or more is explained: how long the cluster could
+                not commit writes, and what caused, prolonged and ended the outage. -o jsonl omits
+                outages.
                 -o wide adds who voted, who refused, and why.
                 Reads the events of all nodes that answer, and warns about each node that does not
                 answer.

@@ -21,9 +21,9 @@ final class ElectionsWatchCommand extends Verb {
         super(Effect.READS_CLUSTER, """
                 Follow elections live
                 Reports each election as it happens, until you press Ctrl-C: who asks for votes, who
-                wins and why. If an election fails, it adds each voter's answer and what is
-                missing. -o jsonl prints the events instead.
-                With --since, it first prints the elections since that time.
+                wins and why. If an election fails, the report shows each voter's answer and how
+                many votes were needed. -o jsonl prints the underlying events instead of the report.
+                With --since, the command first prints the elections since that time.
                 To look at a past period or at a stopped node, use raftctl elections history.
                 $ raftctl elections watch
                 $ raftctl elections watch --since 5m -o jsonl

@@ -72,8 +72,8 @@ final class JournalSourceOptions {
                                     .toList())
                     .withNext(
                             isStored()
-                                    ? Step.of("set --data-dir to the directory"
-                                            + " that raftd uses as --data")
+                                    ? Step.of("set --data-dir to a node's data directory"
+                                            + " (raftd's --data option)")
                                     : GeneralSteps.CHECK_ENDPOINTS)
                     .checking("the addresses, or use --data-dir DIR");
         }

@@ -45,9 +45,9 @@ public final class MemberMessagesCommand extends Verb {
 
     public MemberMessagesCommand() {
         super(Effect.READS_CLUSTER, """
-                Show the nodes' own messages
-                These are the lines that raftd writes to stderr or to its --log-file, merged by the
-                nodes' clocks (UTC). Needs the admin role, but no quorum.
+                Show the nodes' log messages
+                These are the lines that raftd writes to stderr or to its --log-file. The lines of
+                all nodes are merged in timestamp order (UTC). Needs the admin role, but no quorum.
                 While a node runs, it keeps its newest 256 KiB of messages in memory. It also keeps
                 256 KiB of debug messages, regardless of its --log-level. The command warns you if
                 some of the requested messages are no longer available.
@@ -122,12 +122,13 @@ public final class MemberMessagesCommand extends Verb {
                 : shown.isEmpty() ? Long.MAX_VALUE : shown.getFirst().timeMs();
         batch.restarted()
                 .forEach(id -> globals()
-                        .warn(id + " has restarted; its last messages before that may be missing"));
+                        .warn(id + " has restarted; messages from just before the restart"
+                                + " may be missing"));
         batch.droppedUntilMs().forEach((id, untilMs) -> {
             if (untilMs >= wantedFromMs) {
                 globals()
-                        .warn("some messages are missing: " + id + " has dropped messages up to "
-                                + Text.clockWithMillis(untilMs, nowMs));
+                        .warn("some messages are missing: " + id + " has dropped those that it"
+                                + " logged up to " + Text.clockWithMillis(untilMs, nowMs));
             }
         });
         if (globals().format().isJson()) {

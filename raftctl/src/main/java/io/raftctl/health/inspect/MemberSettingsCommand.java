@@ -20,8 +20,8 @@ public final class MemberSettingsCommand extends Verb {
                 Shows the values that are in effect, and whether each comes from a flag, the
                 environment, the configuration file or a default. Settings that differ between nodes
                 come first. Needs the admin role, but no quorum.
-                -o wide adds the settings without a value, and the file and line of each setting. It
-                also shows long values in full.
+                -o wide adds the settings that have no value, and the file and line where each
+                setting is defined. It also shows long values in full.
                 $ raftctl member settings
                 $ raftctl member settings n2 -o wide
                 $ raftctl member settings -o json

@@ -31,10 +31,11 @@ public final class MemberShowCommand extends Verb {
 
     public MemberShowCommand() {
         super(Effect.READS_CLUSTER, """
-                Show one node on one page
+                Show the details of one node
                 Shows the node's role, log, disk, process, connections and alarms, and the problems
-                that concern it. Needs no quorum. Takes two seconds, to measure the rates.
-                If the node does not answer, the page says why, and the exit code is still 0.
+                that concern it. Needs no quorum. The command takes two seconds, because it measures
+                rates.
+                If the node does not answer, the output says why, and the exit code is still 0.
                 $ raftctl member show n2
                 $ raftctl member show 10.0.0.2:7001 -o json
                 """);

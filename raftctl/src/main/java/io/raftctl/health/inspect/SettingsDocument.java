@@ -32,7 +32,7 @@ record SettingsDocument(List<String> nodes, List<ComparedSetting> settings, List
     private enum Part {
         MUST("These settings differ, but must be the same on all nodes:"),
         SHOULD("These settings differ, but should be the same on all nodes:"),
-        OWN("These may differ:"),
+        OWN("These settings are allowed to differ:"),
         SAME("These settings are the same:");
 
         private final String heading;

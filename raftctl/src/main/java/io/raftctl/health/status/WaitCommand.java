@@ -42,8 +42,9 @@ public final class WaitCommand extends Verb {
         super(Effect.READS_CLUSTER, """
                 Wait until a condition is true
                 With several conditions, waits until all are true at the same time. Keeps trying if
-                nodes do not answer. Exits with code 5 when --timeout expires. Without that option,
-                it gives up after 60s in which no member was catching up.
+                nodes do not answer. Exits with code 5 when --timeout expires. Without --timeout,
+                the command gives up after 60s, but keeps waiting as long as a member is catching
+                up.
 
                 Conditions:
                   leader           a leader is up and confirmed by a quorum
@@ -56,7 +57,7 @@ public final class WaitCommand extends Verb {
                                    leader's commit index at the moment when raftctl first
                                    reaches both the leader and the node.
                                    Later writes do not move the target. The node must also
-                                   have stored that much, and keep up with the leader
+                                   have those entries on disk, and keep up with the leader
                 $ raftctl wait leader
                 $ raftctl wait healthy member-count=3 --timeout 2m
                 $ raftctl wait caught-up=n2

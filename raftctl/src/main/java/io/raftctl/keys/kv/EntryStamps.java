@@ -48,7 +48,8 @@ final class EntryStamps {
             } catch (Failure | DamageException e) {
                 Failure.checkInterrupted();
                 failed = true;
-                globals.warn("Times and callers are missing: " + Failure.of(e).reason());
+                globals.warn("Cannot show when or by whom the changes were made: "
+                        + Failure.of(e).reason());
             }
         }
         return page.get(index);

@@ -120,8 +120,8 @@ final class ExportDeadlines {
     void checkKnown() {
         if (replayFailure != null) {
             throw PastLeases.unknown(unknown, replayFailure)
-                    .then(Step.note("to import only the other keys, delete the last line of"
-                            + " the output: sed '$d'"));
+                    .then(Step.note("to import the keys that were exported, first remove the"
+                            + " last line of the output with sed '$d'"));
         }
     }
 

@@ -220,7 +220,8 @@ final class ImportFile implements Closeable {
             }
             if (LockKeys.name(key.toStringUtf8()) != null) {
                 throw Failure.usage(place + "'" + key.toStringUtf8()
-                                + "' is a lock key, and importing it would hold the lock forever")
+                                + "' is a lock key; if it were imported, the lock would"
+                                + " never be released")
                         .withNext("remove the line");
             }
             return expiry(OldKey.permanent(key, bytes(fields, "value", place)), fields, place);
@@ -242,11 +243,11 @@ final class ImportFile implements Closeable {
         if (lease != null
                 || fields.has(EXPIRING) && !Boolean.FALSE.equals(fields.boolOrNull(EXPIRING))) {
             throw Failure.usage(place + KeyTally.quote(put.key())
-                            + " may expire, but the line has no " + EXPIRES_AT)
-                    .withDetails(List.of("kv scan and kv get print no deadline, and a 2.0"
-                            + " node does not report which keys expire"))
+                            + " may expire, but the line has no " + EXPIRES_AT + " field")
+                    .withDetails(List.of("the output of kv scan and kv get has no expiry times,"
+                            + " and raftd 2.0 does not even report which keys have a TTL"))
                     .withNext(
-                            Step.of("to keep the deadlines, import the output of")
+                            Step.of("to keep the TTLs, import the output of")
                                     .command("kv", "export"),
                             Step.note("to make the key permanent, remove all fields except key"
                                     + " and value"));
@@ -258,7 +259,8 @@ final class ImportFile implements Closeable {
         try {
             return Long.parseUnsignedLong(text, 16);
         } catch (NumberFormatException e) {
-            throw Failure.usage(place + "'" + text + "' in " + LEASE + " is not a valid lease id")
+            throw Failure.usage(place + "'" + text + "' in the field '" + LEASE
+                            + "' is not a valid lease id")
                     .withNext("remove the field, or write a hexadecimal number");
         }
     }
@@ -286,7 +288,8 @@ final class ImportFile implements Closeable {
         try {
             return Math.clamp(Instant.parse(text).toEpochMilli(), 0, OldKey.NEVER - 1);
         } catch (DateTimeException | ArithmeticException e) {
-            throw Failure.usage(place + "'" + text + "' in " + EXPIRES_AT + " is not a valid time")
+            throw Failure.usage(place + "'" + text + "' in the field '" + EXPIRES_AT
+                            + "' is not a valid time")
                     .withNext("write a time such as 2030-01-31T12:00:00Z");
         }
     }

@@ -65,7 +65,8 @@ public final class KeyValueArguments {
                 throw new Failure(
                                 ErrorCode.TOO_LARGE,
                                 "the value is larger than " + Phrases.size(MAX_VALUE_BYTES))
-                        .withNext("split the value; by default, nodes accept 1.5 MiB");
+                        .withNext("split the value across several keys; by default, nodes accept"
+                                + " requests of up to 1.5 MiB");
             }
             if (bytes.length == 0) {
                 globals.say(

@@ -30,8 +30,8 @@ final class KvCompactCommand extends Verb {
         super(Effect.CHANGES_KEYS, """
                 Drop the history before a revision
                 Asks for confirmation. The keys stay as they are, but reads and watches can no
-                longer start before REVISION. The history also limits its own size, so you need not
-                compact it regularly.
+                longer start before REVISION. The cluster limits the size of the history
+                automatically, so you do not need to compact it regularly.
                 $ raftctl kv compact 1200
                 """);
     }
@@ -50,7 +50,7 @@ final class KvCompactCommand extends Verb {
         ChangePlan plan = ChangePlan.of(
                 "Drop the history before revision " + revision.get() + "?",
                 "the history begins at revision " + oldest,
-                "it begins at revision " + revision.get());
+                "the history begins at revision " + revision.get());
         if (revision.get() <= oldest) {
             print("unchanged", members(false, oldest));
         } else if (plan.confirmOrPrint(globals(), dryRun.isSet(), members(true, revision.get()))) {
@@ -69,7 +69,7 @@ final class KvCompactCommand extends Verb {
             Failure.check(outcome);
             globals().invocation().changed();
             print(
-                    "The history begins at revision " + revision.get(),
+                    "The history now begins at revision " + revision.get(),
                     members(true, revision.get()));
         }
     }

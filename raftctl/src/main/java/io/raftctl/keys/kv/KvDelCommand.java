@@ -26,7 +26,7 @@ final class KvDelCommand extends Verb {
     private final Flag prefix = syntax.flag("--prefix", "delete all keys that start with KEY");
     private final Option<Long> batch =
             syntax.number("--batch N", """
-            with --prefix: delete at most N keys in each write, such as %s
+            with --prefix: delete in batches of at most N keys, for example %s
             """.formatted(PrefixDeletion.USUAL_BATCH));
     private final Flag force = syntax.flag("--force", """
             with --prefix: allow an empty prefix, or a prefix that matches the keys of locks in use
@@ -42,8 +42,8 @@ final class KvDelCommand extends Verb {
                 atomic write. Other writes must wait for that write, which takes seconds for a
                 million keys.
                 With --batch, other writes wait only for one batch. The deletion is then not atomic,
-                and keys that are written meanwhile may stay. If it stops partway, you can run the
-                command again.
+                and keys that are written while it runs may not be deleted. If the deletion stops
+                partway, you can run the command again.
                 $ raftctl kv del greeting
                 $ raftctl kv del --prefix user/
                 $ raftctl kv del --prefix cache/ --batch %s

@@ -50,12 +50,12 @@ final class KvExportCommand extends Verb {
     KvExportCommand() {
         super(Effect.READS_CLUSTER, """
                 Print keys as JSON lines
-                All keys are read at one revision. The line of an expiring key has its deadline in
-                'expiresAt', and its lease in 'lease'. Locks and expired keys are left out. 'raftctl
-                kv import' reads this format.
-                With --at, if an expiring key has changed since that revision, raftctl replays the
-                log to find the key's old deadline. The replay needs the admin role. If the replay
-                fails, the exit code is 11.
+                All keys are read at one revision. If a key has a TTL, its line includes the expiry
+                time in 'expiresAt' and the lease id in 'lease'. Locks and expired keys are left
+                out. 'raftctl kv import' reads this format.
+                With --at, if a key with a TTL has changed since that revision, raftctl replays the
+                log to find the key's old expiry time. The replay needs the admin role. If the
+                replay fails, the exit code is 11.
                 If the export fails, its last line says so, and kv import refuses the file.
                 %s The file is verified before any key is printed, so a backup from a pipe is first
                 copied to TMPDIR (default /tmp).
@@ -100,7 +100,8 @@ final class KvExportCommand extends Verb {
                             + " at revision " + revision
                             + (leftOut.count() == 0
                                     ? ""
-                                    : "; lock keys and expired keys left out: " + leftOut));
+                                    : "; left out " + leftOut
+                                            + ", because locks and expired keys are not exported"));
         }
     }
 

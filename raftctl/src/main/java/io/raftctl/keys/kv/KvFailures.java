@@ -31,7 +31,7 @@ final class KvFailures {
         if (outcome.code() != ErrorCode.UNKNOWN_OUTCOME) {
             return failure;
         }
-        Failure advised = failure.withNext("read the key, then try again");
+        Failure advised = failure.withNext("read the key to check before you try again");
         // After Ctrl-C, the message already says that the write may still take effect.
         return Thread.currentThread().isInterrupted()
                 ? advised

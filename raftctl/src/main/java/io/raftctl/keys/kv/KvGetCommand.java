@@ -28,7 +28,7 @@ final class KvGetCommand extends Verb {
     private final Option<Long> at =
             syntax.number("--at REVISION", "print the value that the key had at this revision");
     private final Flag raw = syntax.flag("--raw", """
-            add no newline, and escape no characters even on a terminal
+            do not add a newline or escape characters, even on a terminal
             """);
     private final SnapshotOption snapshot = new SnapshotOption(syntax);
 
@@ -54,7 +54,7 @@ final class KvGetCommand extends Verb {
         Output output = globals().output();
         if (raw.isSet() && output.format().isJson()) {
             throw Failure.usage("--raw cannot be used with JSON output")
-                    .withNext("omit --raw; valueBase64 has the exact bytes");
+                    .withNext("omit --raw; the JSON field valueBase64 has the exact bytes");
         }
         snapshot.checkAbsent(stale.isSet(), at.get());
         Path backup = snapshot.path();

@@ -47,7 +47,7 @@ final class KvHistoryCommand extends Verb {
         super(Effect.READS_CLUSTER, """
                 List the recent changes of a key
                 Lists puts and deletes, oldest first. 'raftctl status' shows how far back the
-                history reaches. The exit code is 7 if the history has no change of the key.
+                history reaches. The exit code is 7 if the history contains no changes to the key.
                 INDEX is the log entry that made the change; you can pass it to 'raftctl undo
                 --index'. TIME and BY are shown only to admins, and only while a node still has that
                 entry.

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 final class KvImportCommand extends Verb {
 
     private final Value<Path> path = syntax.path(
-                    "FILE", "the file (default -, which is standard input)")
+                    "FILE", "the file to import, or - for standard input (the default)")
             .orElse(Path.of("-"));
     private final Flag dryRun = SharedOptions.dryRun(syntax);
 
@@ -52,7 +52,7 @@ final class KvImportCommand extends Verb {
                 same 'lease' are attached to one new lease. Only the fields that 'raftctl kv export'
                 writes are allowed. The whole file is checked before the first write. The command
                 asks for confirmation before it replaces a value. It never deletes a key. If a key
-                is repeated, its last line counts.
+                appears on several lines, the last line wins.
                 A large file is imported in several writes. If the import stops partway, you can run
                 the command again. The keys are buffered in TMPDIR (default /tmp).
                 $ raftctl kv import config.jsonl
@@ -65,7 +65,7 @@ final class KvImportCommand extends Verb {
         if (InputFile.isStream(path.get())
                 && (globals().console().isTerminal("STDIN")
                         || globals().invocation().isScriptOnStdin())) {
-            throw Failure.usage("standard input is not a file of keys")
+            throw Failure.usage("nothing to import: pass a file, or pipe the keys to this command")
                     .withNext(Step.run("kv", "import", "FILE"));
         }
         InputFile input =

@@ -24,7 +24,7 @@ final class KvIncrCommand extends Verb {
     private final Value<String> key = syntax.text("KEY", "the key").required();
     private final Option<Long> amount =
             syntax.number("N", "the amount to add; may be negative (default 1)");
-    private final Option<Long> byOption = syntax.number("--by N", "another way to pass N");
+    private final Option<Long> byOption = syntax.number("--by N", "the same as the argument N");
 
     KvIncrCommand() {
         super(Effect.PUTS_KEY, """

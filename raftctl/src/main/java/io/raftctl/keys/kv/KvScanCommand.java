@@ -58,8 +58,8 @@ final class KvScanCommand extends Verb {
                 List keys by prefix
                 Keys are listed in byte order. The table shortens long values unless you use -o
                 wide. It shows an empty value as "".
-                A long list is read in pages, all at one revision. The exit code is 7 if the history
-                drops that revision before the list is complete.
+                A long list is read in pages, all at one revision. The exit code is 7 if that
+                revision is compacted before the list is complete.
                 %s
                 $ raftctl kv scan
                 $ raftctl kv scan user/ --limit 10

@@ -139,7 +139,7 @@ final class KvWatchCommand extends Verb {
     private String prefix(List<String> command) {
         if (otherWords.get().size() > command.size()) {
             throw Failure.usage("unexpected argument '" + otherWords.get().getFirst() + "'")
-                    .withNext("pass one prefix, and put -- before a command");
+                    .withNext("pass only one prefix; to run a program, put -- before its name");
         }
         return firstWord.get() == null || otherWords.get().size() < command.size()
                 ? ""

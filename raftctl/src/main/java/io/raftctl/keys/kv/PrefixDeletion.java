@@ -135,11 +135,12 @@ record PrefixDeletion(
         if (locks.startsWith(LockKeys.PREFIX) && count(locks).getCount() > 0) {
             throw new Failure(
                             ErrorCode.REFUSED,
-                            "the prefix '" + prefix + "' covers locks that are held")
+                            "the prefix '" + prefix + "' matches the keys of locks that are held")
                     .unchanged()
                     .withNext(
                             Step.run("locks"),
-                            Step.note("or add --force; a job could then run twice concurrently"));
+                            Step.note("or add --force; two clients could then run the same"
+                                    + " locked job at once"));
         }
     }
 

@@ -37,7 +37,8 @@ final class SnapshotOption {
         if (path.get() != null && at != null) {
             throw Failure.usage("--at " + at + " cannot be used with --snapshot")
                     .withNext(
-                            Step.of("omit --at; a backup is read at its own revision"),
+                            Step.of("omit --at; a backup can be read only at the revision at which"
+                                    + " it was taken"),
                             Step.note("to save a backup of an earlier point in time:")
                                     .command("snapshot", "save", "FILE", "--before", "INDEX"));
         }

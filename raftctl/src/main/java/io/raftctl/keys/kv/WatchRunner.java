@@ -119,7 +119,7 @@ final class WatchRunner implements WatchHandler {
             throw new Stopped(signals.exit());
         }
         if (result.status() != 0) {
-            globals.say("The command exited with code " + result.status() + " for the "
+            globals.say("The command exited with code " + result.status() + " while handling the "
                     + notice.word()
                     + (notice.key().length == 0 ? "" : " of '" + Text.printable(notice.key()) + "'")
                     + " at revision " + notice.revision());

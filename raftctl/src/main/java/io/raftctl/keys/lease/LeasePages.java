@@ -22,7 +22,8 @@ record LeasePages(ClusterClient client) {
         String digits = text.strip();
         if (!digits.matches("[0-9a-fA-F]{1,16}") || digits.matches("0+")) {
             throw new InvalidInputException(
-                    "'" + text + "' is not a valid lease id", "an id from 'raftctl leases'");
+                    "'" + text + "' is not a valid lease id",
+                    "use one of the ids that 'raftctl leases' lists");
         }
         return Long.parseUnsignedLong(digits, 16);
     }

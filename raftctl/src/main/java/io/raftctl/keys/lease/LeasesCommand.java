@@ -28,13 +28,14 @@ public final class LeasesCommand extends VerbGroup {
                     lease -> lease.getKeysCount() == 0 ? null : lease.getKeys(0).toStringUtf8()));
 
     private final Option<Long> id =
-            syntax.option("LEASE", Long.class, LeasePages::parseId, "the id of one lease");
+            syntax.option("LEASE", Long.class, LeasePages::parseId, "the id of the lease to show");
 
     public LeasesCommand() {
         super(Effect.READS_CLUSTER, """
-                List and revoke the timers that delete keys
-                Locks, keys with a --ttl and etcd's clients use leases. If a client's certificate is
-                limited to a key prefix, that prefix is shown as the owner of the client's leases.
+                List and revoke leases (the TTLs of keys)
+                When a lease expires, its keys are deleted. Leases are used by locks, by keys
+                written with --ttl, and by etcd clients. If a client's certificate is limited to a
+                key prefix, that prefix is shown as the owner of the client's leases.
                 If you name a lease, the command lists its keys, or exits with code 7 if the lease
                 no longer exists.
                 $ raftctl leases

@@ -32,9 +32,9 @@ final class LeasesRevokeCommand extends Verb {
 
     private final Value<List<String>> ids =
             syntax.text("LEASE", "the id of a lease").repeatable();
-    private final Flag empty = syntax.flag("--empty", "only leases without keys");
+    private final Flag empty = syntax.flag("--empty", "revoke only leases that have no keys");
     private final Option<String> owner =
-            syntax.text("--owner PREFIX", "only leases with this owner").narrowing();
+            syntax.text("--owner PREFIX", "revoke only leases with this owner").narrowing();
     private final Flag dryRun =
             SharedOptions.dryRun(syntax, "count the leases, and change nothing");
 

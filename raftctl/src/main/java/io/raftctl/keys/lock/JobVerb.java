@@ -40,7 +40,7 @@ abstract class JobVerb extends Verb {
         grace = syntax.last()
                 .option("--grace DURATION", Duration.class, JobVerb::durationOrZero, """
                 how long CMD has to stop after SIGTERM, before it gets SIGKILL; must be at least
-                500ms below --ttl (default 5s)
+                500ms shorter than --ttl (default 5s)
                 """);
         noFence = syntax.last().flag("--no-fence", """
                 let CMD write to raftd even after the lock is lost
@@ -102,8 +102,8 @@ abstract class JobVerb extends Verb {
         if (separator < 0
                 ? !words.subList(start, words.size()).equals(command.get())
                 : separator != start - 1) {
-            throw Failure.usage("cannot determine where the command begins")
-                    .withNext("write the lock's name and all options, then --, then the command");
+            throw Failure.usage("cannot tell where raftctl's arguments end and CMD begins")
+                    .withNext("write the lock's name and all options, then --, then CMD");
         }
     }
 }

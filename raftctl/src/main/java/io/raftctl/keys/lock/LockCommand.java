@@ -57,7 +57,7 @@ public final class LockCommand extends JobVerb {
                         "lock '" + job.name() + "' "
                                 + (wait.get().isZero()
                                         ? "is not free"
-                                        : "was not free within "
+                                        : "did not become free within "
                                                 + Phrases.duration(wait.get().toMillis())))
                 .withDetails(List.of(detail))
                 .withNext(Step.of("use a longer --wait, or view the queue:")

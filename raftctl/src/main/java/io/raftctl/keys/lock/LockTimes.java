@@ -41,7 +41,8 @@ record LockTimes(Duration ttl, Duration grace) {
         }
         String shorter = "--grace " + Text.exactly(times.ttl.toMillis() / 300 * 100);
         throw Failure.usage((grace == null ? "the default --grace of " : "--grace ")
-                        + Text.duration(times.grace.toMillis()) + " must be at least 500ms below "
+                        + Text.duration(times.grace.toMillis())
+                        + " must be at least 500ms shorter than "
                         + (ttl == null ? "the default --ttl of " : "--ttl ")
                         + Text.duration(times.ttl.toMillis()))
                 .withNext(

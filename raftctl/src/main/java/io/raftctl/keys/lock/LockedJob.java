@@ -136,8 +136,8 @@ final class LockedJob implements AutoCloseable {
                 && Long.toString(holder.token()).equals(outer.get("RAFTCTL_LOCK_TOKEN"))) {
             throw new Failure(
                             ErrorCode.REFUSED,
-                            "this command is already running under lock '" + name
-                                    + "', and would wait for itself")
+                            "this command was started by the holder of lock '" + name
+                                    + "', so waiting for that lock would deadlock")
                     .withNext("run your program directly, or use another lock name");
         }
         globals.say("Waiting for lock '" + name + "', held by " + holder.owner().nameAndTime());

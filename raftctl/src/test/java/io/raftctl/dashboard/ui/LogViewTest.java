@@ -179,7 +179,8 @@ class LogViewTest {
                 .containsPattern("\\d\\d-\\d\\d 08:16:27");
         enter("@12:00");
         assertThat(selected()).contains("12:00:00.000", "put key-99816 ");
-        assertThat(enter("@100001")).contains("No entry 100001: the log ends at 100000");
+        assertThat(enter("@100001"))
+                .contains("No entry 100001; press G for the last entry (100000)");
         assertThat(enter("@soon")).contains("'soon' is not a valid index or time; write 8214");
         assertThat(selected()).contains("put key-99816 ");
     }

@@ -85,7 +85,8 @@ class MemberMessagesCommandTest {
     void saysThatMessagesAreGoneOnlyIfTheyWereAskedFor() {
         write("n1", 5, "info", "kept");
         pages.computeIfPresent("n1", (id, page) -> page.setDroppedUntilMs(NOON_MS + 4000));
-        assertThat(run("n1").err()).contains("n1 has dropped messages up to", "12:00:04");
+        assertThat(run("n1").err())
+                .contains("n1 has dropped those that it logged up to", "12:00:04");
         assertThat(run("n1 --last 2").err()).contains("dropped");
         assertThat(run("n1 --last 1").err()).isEmpty();
         assertThat(run("n1 --since 2023-11-15T12:00:05Z").err()).doesNotContain("dropped");

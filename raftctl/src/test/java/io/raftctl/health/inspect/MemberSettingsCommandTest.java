@@ -58,7 +58,7 @@ class MemberSettingsCommandTest {
                 autopilot  true (flag)  true (flag)  false (default)
                 heartbeat  3s (file)    3s (file)    100ms (default)
 
-                These may differ:
+                These settings are allowed to differ:
                 SETTING  n1         n2         n3
                 id       n1 (flag)  n2 (flag)  n3 (flag)
 

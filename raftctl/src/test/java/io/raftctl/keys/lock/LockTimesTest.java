@@ -32,8 +32,10 @@ class LockTimesTest {
     @Test
     void errorSaysWhichValueIsADefault() {
         assertThatThrownBy(() -> LockTimes.of(Duration.ofSeconds(5), null))
-                .hasMessage("the default --grace of 5s must be at least 500ms below --ttl 5s");
+                .hasMessage("the default --grace of 5s must be at least 500ms shorter than"
+                        + " --ttl 5s");
         assertThatThrownBy(() -> LockTimes.of(null, Duration.ofSeconds(20)))
-                .hasMessage("--grace 20s must be at least 500ms below the default --ttl of 15s");
+                .hasMessage("--grace 20s must be at least 500ms shorter than the default"
+                        + " --ttl of 15s");
     }
 }
