@@ -15,7 +15,7 @@ final class DefectReport {
         for (String leftover : contents.crashLeftovers()) {
             globals.say(leftover);
             globals.say(
-                    "  This was left by a crash. It is harmless: raftd removes it when it starts.");
+                    "  This is a harmless leftover from a crash. raftd removes it at startup.");
         }
         if (contents.damage() != null) {
             throw contents.damage();

@@ -107,7 +107,7 @@ final class LogCompareCommand extends Verb {
             } else {
                 globals()
                         .say(node.name() + " at " + node.address()
-                                + " has no log from this cluster");
+                                + " was skipped, because it has no log from this cluster");
             }
         }
         return running;

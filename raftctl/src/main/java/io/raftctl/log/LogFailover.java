@@ -69,7 +69,7 @@ final class LogFailover {
         }
         if (other.isEmpty() && !waiting) {
             waiting = true;
-            globals.say("No node answers; waiting for one");
+            globals.say("No node is reachable; waiting for one to come back");
         }
         log = other.orElse(log);
     }

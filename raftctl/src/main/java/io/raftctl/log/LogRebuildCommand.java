@@ -45,15 +45,15 @@ final class LogRebuildCommand extends Verb {
                 Drop a damaged log and fetch it again
                 Run this on a stopped node. It asks for confirmation.
                 The node keeps its identity, its vote and its intact snapshots.
-                The damaged files move to the folder 'damaged', where 'raftctl recover' can use them
-                until the node has caught up.
+                The damaged files are moved to the subdirectory 'damaged', where 'raftctl recover'
+                can use them until the node has caught up.
                 At its next start, the node fetches the log from the leader.
                 The node takes no part in elections until it has caught up.
                 Meanwhile the other voters must form a quorum, so rebuild one node at a time.
-                If the readable part of the log lists too few voters for that, raftctl asks the
-                nodes at the endpoints whether the cluster has a leader.
-                Exit code 6: nothing is damaged, the other voters are too few for a quorum, or the
-                nodes at the endpoints have no leader.
+                If the membership in the readable part of the log has too few other voters for a
+                quorum, raftctl continues only if the nodes at --endpoints report a leader.
+                Exit code 6: nothing is damaged, there are too few other voters for a quorum, or the
+                nodes at --endpoints have no leader.
                 Exit code 9: the damage is not limited to the log; see 'raftctl member replace'.
                 $ raftctl log rebuild --data-dir /var/lib/raftd --dry-run
                 $ raftctl log rebuild --data-dir /var/lib/raftd --yes
@@ -72,7 +72,7 @@ final class LogRebuildCommand extends Verb {
                 consequences().forEach(page::line);
             } else {
                 page.line("Dropped the log of " + plan.node()
-                        + "; it can vote again once it has caught up");
+                        + "; the node can vote again once it has caught up");
                 String node = String.valueOf(plan.node());
                 Step start = Step.manual(ManualAction.START, "start raftd", node);
                 page.next(commands.address(start.thenRun("wait", "caught-up=" + node)));

@@ -26,7 +26,7 @@ final class LogRepairCommand extends Verb {
                 Run this on a stopped node. It asks for confirmation.
                 A crash can leave the last write incomplete (torn). The node never acknowledged that
                 write, so removing it loses no data.
-                raftd also cuts off a torn write by itself when it starts.
+                raftd also removes a torn write automatically when it starts.
                 Exit code 9: the log is damaged, not just torn; see 'raftctl log rebuild'.
                 $ raftctl log repair --data-dir /var/lib/raftd --dry-run
                 $ raftctl log repair --data-dir /var/lib/raftd --yes

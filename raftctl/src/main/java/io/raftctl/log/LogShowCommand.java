@@ -62,17 +62,19 @@ sealed class LogShowCommand extends Verb permits LogTailCommand {
     private final Option<String> untilText = syntax.text("--until TIME", "end at this time");
     private final Value<List<EntryKind>> types = syntax.option(
                     "--type KIND,...", EntryKind.class, """
-            show only writes, members or elections (default: all, or writes with --prefix)
+            show only these kinds of entries: writes, members (membership changes) or elections. The
+            default is all kinds, or only writes if you use --prefix
             """)
             .commaSeparated()
             .repeatable();
     private final Option<String> prefix = syntax.text("--prefix PREFIX", """
-            show only the writes that may change a key with this prefix, and the expired or
-            revoked leases that deleted one. --key PREFIX works too
+            show only the writes that may change keys with this prefix, including lease expiries and
+            revocations that deleted such keys. --key PREFIX is also accepted
             """).narrowing();
     private final Value<List<String>> by =
             syntax.text("--by NAME", """
-            show only the entries of this caller, or of this session (see -o json)
+            show only the entries written by the client or session NAME (-o json shows the session
+            of each write)
             """).narrowing().repeatable();
     private final Flag values =
             syntax.flag("--values", "show every operation of an entry, with its value");
@@ -93,8 +95,8 @@ sealed class LogShowCommand extends Verb permits LogTailCommand {
                 changed. On a terminal, long writes are shortened to fit. Consecutive lease renewals
                 share one line. -o wide shows every entry in full, and adds its type, its size, and
                 whether it is committed (unknown for a stopped node).
-                The column BY names the caller: its user, the name in its certificate, or the
-                address from which it connected.
+                The column BY identifies the client by its user name, the name in its certificate,
+                or the address from which it connected.
                 --from, --to and the filters also cover archived entries (see raftd's --keep-log).
                 Unless you name a node, raftctl reads those entries from any node that still has
                 them.
@@ -318,8 +320,8 @@ sealed class LogShowCommand extends Verb permits LogTailCommand {
         SortedSet<Long> places = times.firstAfter(start.timeMs(nowMs) - 1);
         if (places.size() > 1) {
             globals()
-                    .say("The leader's clock was changed, so " + start + " may begin at index "
-                            + Phrases.or(places) + "; this list begins at the first match");
+                    .say("The leader's clock was changed, so " + start + " could mean index "
+                            + Phrases.or(places) + "; the list starts at the earliest of these");
         }
         return places.first() == times.firstIndex() ? first : places.first();
     }
@@ -373,14 +375,14 @@ sealed class LogShowCommand extends Verb permits LogTailCommand {
             unknownEndSaid = rows.decoder.lastUnknownEnd();
             globals()
                     .warn("Leases that ended at or before index " + unknownEndSaid
-                            + " may have deleted matching keys; only the history"
-                            + " of a running cluster can show which keys");
+                            + " may have deleted matching keys; raftctl can identify those keys"
+                            + " only from the key history of a running cluster");
         }
         if (rows.lacksCaller && !by.get().isEmpty() && !saidThatCallersLack) {
             saidThatCallersLack = true;
             globals()
-                    .say("Some entries have no recorded caller, so --by finds them only by"
-                            + " their session");
+                    .say("Some entries do not record which client wrote them, so --by can match"
+                            + " those entries only by session");
         }
     }
 

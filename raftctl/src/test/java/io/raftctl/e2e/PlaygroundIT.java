@@ -236,7 +236,7 @@ class PlaygroundIT {
         assertThat(playground("heal").exit()).isEqualTo(8);
         assertThat(playground("slow", "n1", "--disk=1ms", "--user=root:top").exit())
                 .isZero();
-        assertThat(playground("status").err()).contains("faults are unknown", "--user");
+        assertThat(playground("status").err()).contains("list the injected faults", "--user");
         assertThat(playground("status", "--user=root:top").out()).contains("disk +1ms");
         assertThat(playground("down").exit()).isZero();
         Ended again = playground("--detach", "--user=root:top");

@@ -142,7 +142,7 @@ class RepairAndRebuildTest {
         Result done = run("rebuild", "--yes");
         assertThat(done.exit()).isZero();
         assertThat(done.out())
-                .contains("Dropped the log of n1; it can vote again", "next: start raftd");
+                .contains("Dropped the log of n1; the node can vote again", "next: start raftd");
         assertThat(segments()).isEmpty();
         assertThat(Files.readString(data.resolve("identity"))).contains(" rebuilding\n");
         Result again = run("rebuild");

@@ -76,8 +76,8 @@ final class LocksBreakCommand extends Verb {
             ChangePlan plan = ChangePlan.of(
                     "Break lock '" + name.get() + "'? "
                             + (waits
-                                    ? "Its command will be stopped."
-                                    : "Two holders may then run at once."),
+                                    ? "The holder's command will be stopped."
+                                    : "The old and the new holder may then run at once."),
                     "'" + name.get() + "' is held by " + holder.nameAndTime(),
                     queue.size() == 1
                             ? "it is free"
@@ -131,7 +131,7 @@ final class LocksBreakCommand extends Verb {
 
     private void awaitStop(RaftdClient client, LockOwner holder) {
         Deadline deadline = Deadline.after(globals().timeout(TIMEOUT));
-        globals().say("Waiting until the holder has stopped its command, or its ttl has expired");
+        globals().say("Waiting for the holder to stop its command, or for its TTL to expire");
         if (!deadline.await(
                 LockedJob.RETRY_INTERVAL,
                 () -> client.get(LockNames.stoppingKey(name.get())).isEmpty())) {
@@ -140,8 +140,8 @@ final class LocksBreakCommand extends Verb {
                             "lock '" + name.get() + "' was broken, but " + holder.name()
                                     + " may still be running")
                     .withDetails(List.of(
-                            "the next waiter gets the lock when the old holder's ttl expires"))
-                    .withNext(Step.note("if that process is dead:")
+                            "the next waiter gets the lock when the old holder's TTL expires"))
+                    .withNext(Step.note("if the old holder is dead:")
                             .command("locks", "break", "--force", name.get()));
         }
     }

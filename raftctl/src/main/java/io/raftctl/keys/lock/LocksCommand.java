@@ -28,9 +28,9 @@ public final class LocksCommand extends VerbGroup {
     public LocksCommand() {
         super(Effect.READS_CLUSTER, """
                 Show lock holders and waiters
-                If you name a lock, the command also lists the callers that wait for it, in
-                order. It exits with code 7 if nobody holds that lock. -o wide adds the user and the
-                lease, which is the timer that makes the lock expire.
+                If you name a lock, the command also lists the clients that are waiting for it, in
+                order. It exits with code 7 if nobody holds that lock. -o wide also shows the user
+                and the lease.
                 $ raftctl locks
                 $ raftctl locks deploy -o json
                 $ raftctl locks break deploy

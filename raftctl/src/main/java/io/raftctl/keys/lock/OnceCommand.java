@@ -42,8 +42,8 @@ public final class OnceCommand extends JobVerb {
         super(Effect.ADJUSTS_CLUSTER, """
                 Run a scheduled job on only one machine
                 Schedule this command on each machine. raftctl runs CMD under a lock. raftctl skips
-                CMD and exits with code 0 if CMD is running elsewhere, or if less time than --per
-                has passed since CMD last succeeded. With -q, a skipped run prints nothing.
+                CMD and exits with code 0 if CMD is running elsewhere, or if CMD has already
+                succeeded within the period set by --per. With -q, a skipped run prints nothing.
                 Each machine measures the time since the last success with its own clock. Set --per
                 to half the time between runs, such as 12h for a daily job.
                 $ raftctl once -q backup --per 12h -- ./nightly-backup
@@ -90,8 +90,8 @@ public final class OnceCommand extends JobVerb {
         if (doneMs - clock.millis() > MAX_CLOCK_DIFFERENCE.toMillis()) {
             throw new Failure(
                             ErrorCode.REFUSED,
-                            "the last success of '" + job.name() + "' is in the future: "
-                                    + last.time())
+                            "the last successful run of '" + job.name()
+                                    + "' has a timestamp in the future: " + last.time())
                     .withNext(
                             Step.of("check the clocks of this machine and " + last.host()),
                             Step.note("to clear the record of that run:")

@@ -45,9 +45,10 @@ final class TraceChart {
                         Column.of("TIMELINE", this::bar)
                                 .toned(step -> step.getCritical() ? Tone.WARNING : Tone.PLAIN)),
                 trace.getStepsList());
-        page.heading("").heading("# the write waited for this step   = it ran in parallel");
+        page.heading("")
+                .heading("'#' marks steps that delayed the write; '=' marks parallel steps");
         if (trace.getStepsList().stream().anyMatch(Step::getEstimated)) {
-            page.heading("~ half of the network time; only the sum of both directions is measured");
+            page.heading("'~' marks an estimate: half of the measured network round trip");
         }
         for (Step step : trace.getStepsList()) {
             if (step.getName().equals("round_trip")) {

@@ -24,8 +24,8 @@ final class TraceShowCommand extends Verb {
     TraceShowCommand() {
         super(Effect.READS_CLUSTER, """
                 Show the steps of a recent write
-                The leader remembers how long each step took for its latest 4096 batches of
-                writes. This command writes nothing, and shows no key or value.
+                The leader keeps the step timings of its latest 4096 write batches. This command
+                writes nothing, and does not show keys or values.
                 $ raftctl trace show
                 $ raftctl trace show 1042
                 """);

@@ -142,7 +142,7 @@ final class BenchCluster implements Closeable {
         Long pid = node.pid();
         return ProcessHandle.of(pid == null ? -1 : pid)
                 .orElseThrow(() -> new Failure(
-                                ErrorCode.FAILED, node.id() + " of the test cluster has exited")
+                                ErrorCode.FAILED, "test node " + node.id() + " has exited")
                         .withNext(RETRY));
     }
 

@@ -10,8 +10,8 @@ public final class BenchCommand extends VerbGroup {
     public BenchCommand() {
         super("""
                 Measure throughput and latency
-                W1 to W10 are predefined workloads. The runs put, get, mixed, W1 to W6 and W10 use
-                the cluster at --endpoints. W7, W8 and W9 start a temporary cluster on this machine.
+                W1 to W10 are predefined workloads. W7, W8 and W9 start a temporary cluster on this
+                machine. All other benchmarks use the cluster at --endpoints.
 
                 Each benchmark writes keys such as bench/00000000000042. It refuses to start if such
                 a key already holds your own data. At the end it deletes the keys that it wrote,

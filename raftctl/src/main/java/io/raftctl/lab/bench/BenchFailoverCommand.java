@@ -49,7 +49,7 @@ final class BenchFailoverCommand extends Verb {
     private final Flag stop =
             syntax.flag("--stop", "freeze the leader (SIGSTOP) instead of killing it");
     private final Option<Path> dir = syntax.path("--dir DIR", """
-            put the cluster under DIR (default: the temporary directory)
+            create the temporary cluster under DIR (default: the system's temporary directory)
             """);
 
     BenchFailoverCommand() {
@@ -150,7 +150,8 @@ final class BenchFailoverCommand extends Verb {
         if (acknowledged < MIN_WRITES_BEFORE_FAULT) {
             throw new Failure(
                             ErrorCode.FAILED,
-                            "too few writes succeeded before the fault: " + acknowledged)
+                            "cannot measure a failover, because too few writes succeeded while the"
+                                    + " leader was still up: " + acknowledged)
                     .withNext(BenchCluster.RETRY);
         }
     }
@@ -190,8 +191,8 @@ final class BenchFailoverCommand extends Verb {
     }
 
     private void report(List<Long> times, Verification verification) {
-        String text = "median " + TimingReport.median(times)
-                + " ms without writes after the leader was "
+        String text = "median write outage of " + TimingReport.median(times)
+                + " ms after the leader was "
                 + (stop.isSet() ? "frozen" : "killed") + "\nTrials: " + Phrases.and(times) + " ms\n"
                 + String.join("\n", LoadReport.describe(verification, false));
         print(new TimingReport(

@@ -21,21 +21,22 @@ final class BenchMemoryCommand extends Verb {
 
     private final Value<Duration> warmup =
             syntax.duration("--warmup DURATION", """
-            how long to warm up before W3 starts (default 30s). The warm-up keeps 64 writes in
-            flight
+            how long to warm up before workload W3 starts (default 30s). The warm-up keeps 64 writes
+            in flight
             """).orElse(Duration.ofSeconds(30));
     private final Value<Duration> duration = syntax.duration(
-                    "--duration DURATION", "how long W3 runs (default 6s)")
+                    "--duration DURATION", "how long workload W3 runs (default 6s)")
             .orElse(Duration.ofSeconds(6));
     private final Option<Path> dir = syntax.path("--dir DIR", """
-            put the cluster under DIR (default: the temporary directory)
+            create the temporary cluster under DIR (default: the system's temporary directory)
             """);
 
     BenchMemoryCommand() {
         super(Effect.CHANGES_LOCAL, """
                 Measure the memory that raftd uses
                 Starts a temporary cluster and reads the resident memory (VmRSS) of each node: once
-                when idle, and once after the writes of W3. Deletes the cluster at the end.
+                when idle, and once after running the write workload W3. Deletes the cluster at the
+                end.
                 $ raftctl bench W9
                 $ raftctl bench W9 --warmup 60s -o json
                 """);
@@ -57,8 +58,9 @@ final class BenchMemoryCommand extends Verb {
             leader = cluster.nodes().indexOf(cluster.leader());
         }
         String text = "the leader uses " + idle.get(leader) / MIB + " MiB when idle and "
-                + loaded.get(leader) / MIB + " MiB after W3\nAll nodes: " + Phrases.and(inMiB(idle))
-                + " MiB when idle; " + Phrases.and(inMiB(loaded)) + " MiB after W3";
+                + loaded.get(leader) / MIB + " MiB after workload W3\nAll nodes: "
+                + Phrases.and(inMiB(idle)) + " MiB when idle; " + Phrases.and(inMiB(loaded))
+                + " MiB after workload W3";
         print(new TimingReport(
                 "W9",
                 "memory",

@@ -47,15 +47,15 @@ final class BenchRestartCommand extends Verb {
     private final Value<Integer> trials =
             syntax.integer("--trials N", "number of measurements (default 3)").orElse(3);
     private final Option<Path> dir = syntax.path("--dir DIR", """
-            put the cluster under DIR (default: the temporary directory)
+            create the temporary cluster under DIR (default: the system's temporary directory)
             """);
 
     BenchRestartCommand() {
         super(Effect.CHANGES_LOCAL, """
                 Measure how long a node takes to start
                 Starts a temporary cluster and fills its log. Then kills a follower and starts it
-                again. The start is complete when the follower answers a linearizable read with the
-                latest write. Deletes the cluster at the end.
+                again. Measures the time until the follower returns the latest write in a
+                linearizable read. Deletes the cluster at the end.
                 $ raftctl bench W8
                 $ raftctl bench W8 --entries 1000000 -o json
                 """);

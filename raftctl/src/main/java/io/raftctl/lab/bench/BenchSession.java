@@ -57,8 +57,8 @@ final class BenchSession {
     void run(int keyCount, Runnable benchmark) {
         if (globals.get().invocation().isNested()) {
             globals.get()
-                    .say("raftctl shell runs without Java's optimizing compiler; bench is"
-                            + " faster outside it");
+                    .say("For accurate results, run bench outside raftctl shell: the shell runs"
+                            + " without Java's optimizing compiler");
         }
         keys = keyCount;
         cluster = globals.get().connection().cluster();

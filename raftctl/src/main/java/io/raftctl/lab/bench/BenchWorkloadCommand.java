@@ -42,9 +42,9 @@ final class BenchWorkloadCommand extends Verb {
 
     private final Value<Duration> warmup =
             syntax.duration("--warmup DURATION", """
-            how long to warm up before measuring (default 30s). W1 to W6 all use the same warm-up,
-            whatever they measure. For the first three quarters of the warm-up, 64 writes are in
-            flight. In the last quarter, one write is sent at a time
+            how long to warm up before measuring (default 30s). Workloads W1 to W6 all warm up in
+            the same way: with 64 writes in flight for the first three quarters of this time, and
+            then with one write at a time
             """).orElse(WARMUP);
     private final Option<Duration> duration;
 
@@ -57,8 +57,8 @@ final class BenchWorkloadCommand extends Verb {
         super(Effect.CHANGES_KEYS, """
                 Measure %s
                 Keeps %s in flight over %s to the cluster at --endpoints. Uses %s keys that start
-                with bench/. Each key has 20 B, and each value has %s. Verifies and deletes the keys
-                at the end.
+                with bench/. The key size is 20 B, and the value size is %s. Verifies and deletes
+                the keys at the end.
                 $ raftctl bench %s
                 $ raftctl bench %s --warmup 60s --duration 10s -o json
                 """.formatted(
@@ -73,8 +73,8 @@ final class BenchWorkloadCommand extends Verb {
         duration = syntax.duration(
                 "--duration DURATION",
                 plan.maxRequests() > 0
-                        ? "how long to measure; stops early after " + plan.maxRequests()
-                                + " writes (default 5s)"
+                        ? "how long to measure (default 5s). The run ends early if it reaches "
+                                + plan.maxRequests() + " writes"
                         : "how long to measure (default 6s). After the warm-up, the"
                                 + " workload runs for 1 s before measuring starts");
         intervals = new LoadOptions.Intervals(syntax);

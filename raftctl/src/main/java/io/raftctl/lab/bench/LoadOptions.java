@@ -40,8 +40,8 @@ final class LoadOptions {
         clients = syntax.integer("--clients N", "number of connections (default 8)")
                 .orElse(8);
         inflight = syntax.integer("--inflight N", """
-                requests in flight over all connections (default 64). With --rate, N is only an
-                upper limit (default 1024 per connection)
+                total number of requests in flight across all connections (default 64). With --rate,
+                N is only an upper limit (default 1024 per connection)
                 """);
         rate = syntax.integer("--rate N", """
                 send N requests per second on a fixed schedule. If a request is sent late, its
@@ -101,9 +101,10 @@ final class LoadOptions {
             check("--inflight", concurrency, 1, MAX_CLIENTS * WINDOW);
             int fitting =
                     concurrency < clients.get() ? concurrency : (concurrency + WINDOW - 1) / WINDOW;
-            throw Failure.usage("--inflight " + concurrency + " does not fit "
+            throw Failure.usage("--inflight " + concurrency + " is out of range for "
                             + Phrases.count(clients.get(), "connection"))
-                    .withDetails(List.of("each connection carries 1 to " + WINDOW + " requests"))
+                    .withDetails(List.of(
+                            "each connection must have 1 to " + WINDOW + " requests in flight"))
                     .withNext("--inflight " + concurrency + " --clients " + fitting);
         }
         if (size.get() < 0 || size.get() > MAX_SIZE) {

@@ -35,9 +35,9 @@ record LoadReport(
                     + measured.cause().cause() + ")");
         }
         if (measured.unsent() > 0) {
-            page.line("Did not reach " + plan.rate() + "/s: "
+            page.line("Did not reach the target rate of " + plan.rate() + "/s: "
                     + Phrases.count(measured.unsent(), "request was", "requests were")
-                    + " due but not sent");
+                    + " scheduled but never sent");
         }
         if (verification != null) {
             describe(verification, keysStay).forEach(page::line);
@@ -67,7 +67,7 @@ record LoadReport(
         lines.add("Verified " + (result.sample() ? "a sample of " : "")
                 + Phrases.count(result.keys(), "key") + ": "
                 + (result.wrong() == 0 ? "no errors" : Phrases.count(result.wrong(), "error"))
-                + (keysStay ? ". They remain in the cluster, under bench/." : ""));
+                + (keysStay ? ". The keys remain in the cluster, under bench/." : ""));
         if (result.overwritten() > 0) {
             lines.add("Another bench overwrote " + Phrases.count(result.overwritten(), "key"));
         }

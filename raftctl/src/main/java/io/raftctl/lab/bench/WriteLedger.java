@@ -128,7 +128,7 @@ final class WriteLedger {
     private Verdict exactly(int key, byte[] value) {
         return values.isOf(writes[key / stride], value)
                 ? Verdict.RIGHT
-                : wrong(key, "differs from the value written at revision " + revision(key));
+                : wrong(key, "does not have the value written at revision " + revision(key));
     }
 
     /** Checks a linearizable read of a tracked key after all writes have completed. */
@@ -151,8 +151,8 @@ final class WriteLedger {
                 ? Verdict.OVERWRITTEN
                 : wrong(
                         key,
-                        "has a value at revision " + revision
-                                + " that no acknowledged write stored");
+                        "was modified at revision " + revision
+                                + ", but not by any acknowledged write");
     }
 
     private Verdict wrong(int key, String what) {

@@ -26,7 +26,7 @@ record Drill(
         return List.of(
                 new Drill(
                         "split-brain",
-                        "Two nodes believe they lead",
+                        "Two nodes claim to be the leader",
                         "Cuts the leader off from the majority, which elects a new leader. Checks"
                                 + " that the old leader cannot commit.",
                         SplitBrainDrill.SETUP,

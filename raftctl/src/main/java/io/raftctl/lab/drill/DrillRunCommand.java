@@ -40,8 +40,8 @@ final class DrillRunCommand extends Verb {
                 %s
                 %s
                 Runs on a temporary cluster. Each step prints an action, a claim about the result,
-                and the evidence. The last step checks that no acknowledged write is lost. The drill
-                stops with exit code 1 at the first false claim.
+                and the evidence. The last step checks that no acknowledged write is lost. If a
+                claim turns out to be false, the drill stops with exit code 1.
                 $ raftctl drill %s
                 $ raftctl drill %s --keep --dir /tmp/drill
                 $ raftctl drill %s -o jsonl
@@ -101,7 +101,8 @@ final class DrillRunCommand extends Verb {
             throw new Failure(ErrorCode.REFUSED, clusterDir + " already holds a playground")
                     .withNext(
                             "choose another --dir",
-                            "or delete its data: " + Playground.command(clusterDir, "destroy"));
+                            "or delete the playground: "
+                                    + Playground.command(clusterDir, "destroy"));
         }
         return clusterDir;
     }

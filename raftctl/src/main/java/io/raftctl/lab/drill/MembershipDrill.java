@@ -43,7 +43,9 @@ final class MembershipDrill extends DrillScenario {
                             () -> probe(JOINING, report -> MemberState.WAITING.is(report.role())));
                     evidence.expect(
                             waiting != null,
-                            waiting == null ? "n4: not waiting" : "n4: waiting to be added");
+                            waiting == null
+                                    ? "n4: not waiting to be added"
+                                    : "n4: waiting to be added");
                     voters(evidence, INITIAL_VOTERS);
                 });
         runner.step(

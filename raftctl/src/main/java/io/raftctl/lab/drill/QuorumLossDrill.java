@@ -52,7 +52,7 @@ final class QuorumLossDrill extends DrillScenario {
         runner.step(
                 "nothing-acknowledged-is-lost",
                 "Read all keys with linearizable reads",
-                "no acknowledged write is lost; the key in-doubt may or may not exist",
+                "no acknowledged write is lost; the key 'in-doubt' may or may not exist",
                 evidence -> {
                     readAll(evidence);
                     ClientReply doubt = cluster.get("in-doubt");

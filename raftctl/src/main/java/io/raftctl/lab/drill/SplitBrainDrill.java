@@ -40,13 +40,13 @@ final class SplitBrainDrill extends DrillScenario {
     void run() {
         runner.step(
                 "one-leader",
-                "Write before=1 and hand leadership to n1",
+                "Write before=1 and transfer leadership to n1",
                 "n1 is the only leader, and the write is acknowledged",
                 this::oneLeader);
         runner.step(
                 "two-leaders",
                 "Cut n1 and n2 off from n3, n4 and n5",
-                "two nodes believe they lead, in different terms",
+                "two nodes act as the leader, in different terms",
                 this::twoLeaders);
         runner.step(
                 "old-leader-cannot-commit",

@@ -98,7 +98,7 @@ public final class FaultInjector implements Closeable {
             if (node.state() == State.PAUSED) {
                 throw new Failure(
                                 ErrorCode.REFUSED,
-                                node.id() + " is paused, so its faults cannot be changed")
+                                node.id() + " is paused, so faults cannot be injected or removed")
                         .withNext(playground.command("resume " + node.id()));
             }
         }
@@ -120,8 +120,8 @@ public final class FaultInjector implements Closeable {
         if (!outcome.ok() && !updated.isEmpty()) {
             throw new Failure(
                             ErrorCode.PARTLY_DONE,
-                            "the faults changed on " + Phrases.and(updated) + ", but not on "
-                                    + node.id())
+                            "the injected faults were updated on " + Phrases.and(updated)
+                                    + ", but not on " + node.id())
                     .withDetails(List.of(node.id() + ": " + outcome.message()))
                     .withNext("run this command again");
         }

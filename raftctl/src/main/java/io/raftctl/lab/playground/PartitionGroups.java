@@ -45,7 +45,7 @@ public record PartitionGroups(List<Set<String>> all) {
             groups.add(rest);
         }
         if (groups.size() < 2) {
-            throw Failure.usage("all nodes are in one group; a partition needs two")
+            throw Failure.usage("a partition needs at least two groups, but all nodes are in one")
                     .withNext(
                             "list only the nodes to cut off",
                             "to remove a partition: " + playground.command("heal"));

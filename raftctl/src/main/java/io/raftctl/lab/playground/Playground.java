@@ -78,7 +78,7 @@ public final class Playground {
             throw PlaygroundException.cannot("read", dir, e);
         }
         throw refused(
-                dir + " is neither a playground nor empty",
+                dir + " is not empty, and does not contain a playground",
                 "choose a new or empty directory with --dir");
     }
 
@@ -159,7 +159,7 @@ public final class Playground {
             boolean securing = tls && Files.notExists(playground.ca().path());
             if (securing && stopped.size() < playground.nodes.size()) {
                 throw refused(
-                        dir + " is running without TLS",
+                        "the playground in " + dir + " is already running without TLS",
                         "stop it first: " + playground.command("down"));
             }
             if (stopped.isEmpty()) {

@@ -20,8 +20,8 @@ public final class PlaygroundCommand extends VerbGroup {
     public PlaygroundCommand() {
         super(Effect.ADJUSTS_LOCAL, """
                 Run a test cluster on this machine
-                Each node is a raftd process on 127.0.0.1. Without a subcommand, this runs
-                playground up.
+                Each node is a raftd process on 127.0.0.1. If you omit the subcommand, raftctl runs
+                'playground up'.
                 $ raftctl playground
                 $ raftctl playground --detach
                 $ raftctl playground kill n1
@@ -56,7 +56,9 @@ public final class PlaygroundCommand extends VerbGroup {
     public static Path daemon() {
         String daemon = System.getProperty("raftctl.daemon");
         if (daemon == null) {
-            throw Failure.usage("cannot find raftd: raftctl was started without its launcher")
+            throw Failure.usage(
+                            "cannot find raftd, because raftctl was started without its launcher"
+                                    + " script")
                     .withNext("run raftctl/bin/raftctl");
         }
         return Path.of(daemon);

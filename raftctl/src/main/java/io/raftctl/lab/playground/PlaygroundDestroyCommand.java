@@ -24,7 +24,7 @@ final class PlaygroundDestroyCommand extends Verb {
             globals()
                     .confirmation()
                     .ask("Destroy the playground in " + directory.path()
-                            + "? All its data is lost.");
+                            + "? All its data will be lost.");
             directory.open().destroy();
         }
         directory.print(

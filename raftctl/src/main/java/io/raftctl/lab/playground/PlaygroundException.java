@@ -30,7 +30,7 @@ public final class PlaygroundException extends CodedException {
         return new PlaygroundException(
                 ErrorCode.FAILED,
                 "cannot " + verb + " " + path + ": " + FileProblem.reason(path, e),
-                "check that path and its permissions, or change --dir");
+                "check the path and its permissions, or choose another --dir");
     }
 
     static PlaygroundException refused(String message, String... next) {

@@ -23,7 +23,7 @@ final class PlaygroundHealCommand extends Verb {
             directory.print(
                     injector.put((node, now) -> Faults.getDefaultInstance()),
                     "Removed all injected faults",
-                    "No faults are injected");
+                    "There are no injected faults to remove");
         }
     }
 }

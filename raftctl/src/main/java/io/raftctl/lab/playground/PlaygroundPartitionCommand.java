@@ -19,8 +19,8 @@ final class PlaygroundPartitionCommand extends Verb {
                 Cut nodes off from each other
                 Each argument is a group of nodes. The remaining nodes form one more group. A node
                 reaches only its own group, but clients reach all nodes.
-                The new partition replaces any earlier one. A node that restarts forgets the
-                partition, and also any delay from playground slow.
+                The new partition replaces any earlier one. Restarting a node clears its partition
+                settings, and also any delay that was added with 'playground slow'.
                 $ raftctl playground partition n1
                 $ raftctl playground partition n1,n2 n3,n4,n5
                 $ raftctl playground heal
@@ -37,7 +37,7 @@ final class PlaygroundPartitionCommand extends Verb {
                     "The network is partitioned: " + groups,
                     "This partition already exists");
             for (String id : injector.stopped()) {
-                globals().say(id + " is stopped and will start without faults");
+                globals().say(id + " is stopped, and will not apply the partition when it starts");
             }
         }
     }

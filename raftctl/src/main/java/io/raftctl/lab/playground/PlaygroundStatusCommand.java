@@ -20,9 +20,9 @@ final class PlaygroundStatusCommand extends Verb {
 
     PlaygroundStatusCommand(DirectoryOption directory) {
         super(Effect.READS_LOCAL, """
-                Show the processes and their faults
-                A fault is a partition or a delay that you added with playground partition or
-                playground slow. To see roles and health, use raftctl status.
+                Show node processes and injected faults
+                A fault is a partition or a delay that you added with 'playground partition' or
+                'playground slow'. To see roles and health, use 'raftctl status'.
                 $ raftctl playground status
                 $ raftctl playground status -o json
                 """);
@@ -40,7 +40,9 @@ final class PlaygroundStatusCommand extends Verb {
                 if (e.code() != ErrorCode.DENIED) {
                     throw e;
                 }
-                globals().say("The faults are unknown: " + new Advice(e.problem(), e.next()));
+                globals()
+                        .say("Cannot list the injected faults: "
+                                + new Advice(e.problem(), e.next()));
             }
         }
         print(new PlaygroundDocument(playground, faults));

@@ -15,8 +15,8 @@ final class PlaygroundUpCommand extends Verb {
         super(Effect.ADJUSTS_LOCAL, """
                 Start a cluster
                 Runs until Ctrl-C. With --detach, returns when the cluster is ready. The nodes keep
-                their data when they stop. --timeout limits how long the start may take (default:
-                60s without progress).
+                their data when they stop. --timeout limits how long to wait for the nodes to start.
+                By default, raftctl gives up when the nodes have made no progress for 60s.
                 Prints 'unchanged' if the cluster is already running. The exit code is 6 if a port
                 is in use, or if --nodes or --base-port does not match the existing playground.
                 $ raftctl playground up

@@ -57,7 +57,7 @@ record PortLayout(List<Integer> ports) {
     }
 
     void write(Path dir) throws IOException {
-        String text = "# Marks a playground of raftctl: `raftctl playground destroy` deletes it.\n"
+        String text = "# This directory is a playground. `raftctl playground destroy` deletes it.\n"
                 + "format=" + FORMAT + "\nports="
                 + ports.stream().map(String::valueOf).collect(Collectors.joining(",")) + "\n";
         AtomicFile.replace(dir.resolve(FILE), text, null, true);

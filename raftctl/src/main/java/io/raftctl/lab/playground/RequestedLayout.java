@@ -43,12 +43,12 @@ public record RequestedLayout(int nodes, @Nullable Integer basePort) {
     PlaygroundException mismatch(Path dir, PortLayout layout, String detail) {
         int count = layout.ports().size();
         String problem = count == nodes
-                ? " starts at port " + layout.ports().getFirst() + ", not " + basePort
+                ? " has base port " + layout.ports().getFirst() + ", not " + basePort
                 : " has " + Phrases.count(count, "node") + ", not " + nodes;
         String option = count == nodes ? "--base-port" : "--nodes";
         return new PlaygroundException(
                 ErrorCode.REFUSED,
-                dir + problem,
+                "the playground in " + dir + problem,
                 List.of(detail),
                 "omit " + option + ", or change --dir");
     }

@@ -257,7 +257,8 @@ class BenchCommandTest {
     void reportsWhenTheRateIsNotReached() {
         Result result = bench("put", "--rate", "1000000", "--inflight", "8", "--keys", "5");
         assertThat(result.exit()).isZero();
-        assertThat(result.out()).contains("Did not reach 1000000/s: ", " due but not sent");
+        assertThat(result.out())
+                .contains("the target rate of 1000000/s: ", " scheduled but never sent");
     }
 
     @Test
@@ -302,7 +303,7 @@ class BenchCommandTest {
         });
         Result result = bench("put", "--keys", "1");
         assertThat(result.exit()).isEqualTo(9);
-        assertThat(result.err()).contains("bench/00000000000000 differs from the value");
+        assertThat(result.err()).contains("bench/00000000000000 does not have the value");
     }
 
     /**

@@ -43,7 +43,8 @@ class BenchFailoverCommandTest {
         assertThatThrownBy(
                         () -> failover.nextSuccess(traffic, 1000 * MS, () -> faults.add("fault")))
                 .isInstanceOf(Failure.class)
-                .hasMessage("too few writes succeeded before the fault: 0");
+                .hasMessage("cannot measure a failover, because too few writes succeeded while the"
+                        + " leader was still up: 0");
         assertThat(faults).isEmpty();
     }
 

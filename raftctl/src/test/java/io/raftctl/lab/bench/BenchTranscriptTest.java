@@ -72,7 +72,7 @@ class BenchTranscriptTest {
         assertThat(page).hasToString("""
                 86930 writes in 10 s, 8693/s; 0 failed, 0 with unknown outcome
                 put: 86930 writes in 10 s, 8693/s; p50 3.5 ms, p99 50 ms, max 97 ms
-                Verified 9996 keys: no errors. They remain in the cluster, under bench/.
+                Verified 9996 keys: no errors. The keys remain in the cluster, under bench/.
                 """);
     }
 }

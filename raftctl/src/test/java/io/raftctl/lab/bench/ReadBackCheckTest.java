@@ -73,7 +73,7 @@ class ReadBackCheckTest {
                         KeyPicker.key(7),
                         new Stored(stored(7).revision(), stored(8).value()));
         assertThat(verified().firstProblem())
-                .startsWith("bench/00000000000007 differs from the value");
+                .startsWith("bench/00000000000007 does not have the value");
     }
 
     @Test
@@ -91,6 +91,6 @@ class ReadBackCheckTest {
         byte[] value = values.blank();
         values.stamp(value, 1 << 20);
         traffic.stored().put(KeyPicker.key(7), new Stored(1 << 20, value));
-        assertThat(verified().firstProblem()).contains("that no acknowledged write stored");
+        assertThat(verified().firstProblem()).contains("but not by any acknowledged write");
     }
 }

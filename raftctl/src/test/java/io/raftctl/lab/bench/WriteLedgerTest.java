@@ -35,7 +35,7 @@ class WriteLedgerTest {
         assertThat(ledger.after(3, at(20), value(6))).isEqualTo(Verdict.WRONG);
         assertThat(ledger.wrongReads()).isEqualTo(1);
         assertThat(ledger.firstProblem())
-                .isEqualTo("bench/00000000000003 differs from the value written at revision 20");
+                .isEqualTo("bench/00000000000003 does not have the value written at revision 20");
     }
 
     @Test
@@ -69,7 +69,7 @@ class WriteLedgerTest {
         assertThat(ledger.after(3, at(30), value(9))).isEqualTo(Verdict.RIGHT);
         assertThat(ledger.firstProblem()).isNull();
         assertThat(ledger.after(3, at(30), value(10))).isEqualTo(Verdict.WRONG);
-        assertThat(ledger.firstProblem()).contains("that no acknowledged write stored");
+        assertThat(ledger.firstProblem()).contains("but not by any acknowledged write");
     }
 
     @Test

@@ -52,7 +52,7 @@ class DrillCommandTest {
         assertThat(list.json().getAsJsonArray("drills")).hasSize(Drill.all().size());
         assertThat(new Cli().run("drill", "list").out().lines())
                 .allMatch(line -> line.length() <= 80)
-                .contains("split-brain       5      Two nodes believe they lead");
+                .contains("split-brain       5      Two nodes claim to be the leader");
     }
 
     @Test
@@ -119,7 +119,7 @@ class DrillCommandTest {
         assertThat(out.toString(UTF_8).lines())
                 .allMatch(line -> line.length() <= 80)
                 .contains(
-                        "   Claim: two nodes believe they lead, in different terms",
+                        "   Claim: two nodes act as the leader, in different terms",
                         "     ! get before: there is no such key (NOT_FOUND, exit 7)",
                         "     - get split/old: there is no such key (NOT_FOUND, exit 7)")
                 .anyMatch(line -> line.startsWith("   FAILED after "));

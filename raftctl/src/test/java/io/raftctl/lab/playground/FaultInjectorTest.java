@@ -141,7 +141,7 @@ class FaultInjectorTest {
         Result result = run("partition", "n1");
         assertThat(result.exit()).isEqualTo(11);
         assertThat(result.err()).isEqualTo("""
-                raftctl: the faults changed on n1 and n2, but not on n3
+                raftctl: the injected faults were updated on n1 and n2, but not on n3
                   n3: it will not
                   next: run this command again
                 """);
@@ -153,7 +153,8 @@ class FaultInjectorTest {
         processes.get(2).destroyForcibly().onExit().join();
         Result result = run("partition", "n1");
         assertThat(result.exit()).isZero();
-        assertThat(result.err()).isEqualTo("n3 is stopped and will start without faults\n");
+        assertThat(result.err())
+                .isEqualTo("n3 is stopped, and will not apply the partition when it starts\n");
         assertThat(faults).containsOnlyKeys("n1", "n2");
     }
 }

@@ -70,12 +70,12 @@ class PlaygroundTranscriptTest {
     void mismatchNamesTheOptionToOmit() {
         PlaygroundException nodes =
                 new RequestedLayout(5, null).mismatch(Path.of("DIR"), PORTS, "");
-        assertThat(nodes).hasMessage("DIR has 3 nodes, not 5");
+        assertThat(nodes).hasMessage("the playground in DIR has 3 nodes, not 5");
         assertThat(nodes.next())
                 .map(Step::toString)
                 .containsExactly("omit --nodes, or change --dir");
         PlaygroundException port = new RequestedLayout(3, 8001).mismatch(Path.of("DIR"), PORTS, "");
-        assertThat(port).hasMessage("DIR starts at port 7001, not 8001");
+        assertThat(port).hasMessage("the playground in DIR has base port 7001, not 8001");
         assertThat(port.next())
                 .map(Step::toString)
                 .containsExactly("omit --base-port, or change --dir");
