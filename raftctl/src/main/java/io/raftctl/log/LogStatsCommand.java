@@ -80,7 +80,7 @@ final class LogStatsCommand extends Verb {
 
     LogStatsCommand() {
         super(Effect.READS_CLUSTER, """
-                Show the range and the files of a log
+                Show a log's index range and files
                 $ raftctl log stats
                 $ raftctl log stats --node n2 -o json
                 $ raftctl log stats --data-dir /var/lib/raftd

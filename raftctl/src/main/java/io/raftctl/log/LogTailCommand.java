@@ -7,8 +7,8 @@ final class LogTailCommand extends LogShowCommand {
     LogTailCommand() {
         super("""
                 List the last ten entries of a log
-                Works like 'raftctl log show --last 10'. As with tail, -n sets the number, and -f
-                keeps printing entries as they are committed.
+                Works like 'raftctl log show --last 10'. As with tail, -n sets the number of
+                entries, and -f keeps printing entries as they are committed.
                 $ raftctl log tail
                 $ raftctl log tail --follow --prefix app/
                 """);

@@ -46,7 +46,7 @@ record AddressChange(NodeView member, Endpoint address, boolean answers) {
                             member.name() + " at " + address + " is running on a different disk")
                     .withDetails(
                             List.of("found     " + found.diskId(), "expected  " + member.diskId()))
-                    .withNext(Step.of("mount the old disk, or:")
+                    .withNext(Step.of("mount the original disk, or replace the member:")
                             .command("member", "replace", member.name(), member.name(), address));
         }
         found.checkIsNoCopy(member, globals);

@@ -118,7 +118,7 @@ final class CatchUp {
         }
         NodeView.Progress progress = node.progress();
         if (progress == null) {
-            return "there is no leader to report its progress";
+            return "its progress is unknown, because there is no leader";
         }
         Fitness fitness = view.fitness(node);
         String heard = fitness == Fitness.FIT || fitness == Fitness.LAGGING

@@ -23,8 +23,8 @@ public final class ChangeOptions {
                 """);
         dryRun = SharedOptions.dryRun(syntax);
         force = syntax.flag("--force", """
-                proceed even if the cluster would lose its quorum, or if a new voter would make it
-                less safe
+                proceed even if the cluster would lose its quorum, or if a new voter would reduce
+                the cluster's fault tolerance
                 """);
     }
 

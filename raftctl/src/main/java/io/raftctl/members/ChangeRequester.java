@@ -124,10 +124,10 @@ public final class ChangeRequester implements Closeable {
                 throw new Failure(
                                 ErrorCode.REFUSED,
                                 "this command uses the certificate of " + member.name()
-                                        + ", but would remove that node before the change is"
-                                        + " complete")
+                                        + ", which would lose its access when that node is"
+                                        + " removed partway through the change")
                         .unchanged()
-                        .withNext("run it on another node, or with an admin's certificate");
+                        .withNext("run the command on another node, or use an admin's certificate");
             }
         }
     }
@@ -263,7 +263,7 @@ public final class ChangeRequester implements Closeable {
                             ErrorCode.REFUSED,
                             member.name() + " is already a "
                                     + (member.isVoter() ? "voter" : "learner")
-                                    + ", but with a different disk")
+                                    + ", but is registered with a different disk")
                     .withNext(steps.isEmpty() ? List.of(Step.run("doctor")) : steps);
         }
     }
@@ -370,7 +370,7 @@ public final class ChangeRequester implements Closeable {
                         .filter(node -> disks.contains(node.diskId()))
                         .toList());
         if (!plan.getUnchanged() && !during.canCommit()) {
-            throw new Failure(ErrorCode.REFUSED, "this would stop all writes")
+            throw new Failure(ErrorCode.REFUSED, "this change would stop all writes")
                     .withDetails(Assessment.of(latest).reasonTexts())
                     .withNext(Step.run("doctor"), Step.note("--force overrides this check"));
         }

@@ -31,7 +31,7 @@ final class EndpointAdvice {
                 .toList();
         List<Endpoint> given = globals.connection().endpoints();
         if (!remaining.isEmpty() && overlap(given, gone) && !overlap(given, remaining)) {
-            globals.say("None of your endpoints is still a member");
+            globals.say("None of your endpoints points to a current member");
             ClusterContext source = globals.connection().endpointsSource();
             String step = source == null || source.name() == null
                     ? "export RAFTCTL_ENDPOINTS="

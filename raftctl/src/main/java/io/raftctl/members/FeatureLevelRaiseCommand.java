@@ -14,7 +14,7 @@ final class FeatureLevelRaiseCommand extends Verb {
     private static final int NEWEST = Configuration.NEWEST_LEVEL;
 
     private static final String FINAL =
-            "Releases that do not support this level can never join again.";
+            "Afterwards, no node can run a release that does not support this level.";
 
     private final ChangeOptions options = new ChangeOptions(syntax);
 
@@ -23,7 +23,7 @@ final class FeatureLevelRaiseCommand extends Verb {
                 Raise the feature level, which cannot be undone
                 A new release does not use its new data formats until you run this command, so you
                 can still downgrade before then. Every member must support the level. %s Run this
-                when 'raftctl status' asks for it after an upgrade.
+                command after an upgrade, when 'raftctl status' suggests it.
                 $ raftctl feature-level raise --dry-run
                 $ raftctl feature-level raise
                 """.formatted(FINAL));

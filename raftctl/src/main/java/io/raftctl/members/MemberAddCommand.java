@@ -92,11 +92,11 @@ final class MemberAddCommand extends Verb {
         }
         NodeView member = view.member(id);
         if (member == null) {
-            throw Failure.usage("no node " + id
-                            + " is waiting to join, so you must specify its address")
+            throw Failure.usage(id
+                            + " is not waiting to join, so you must specify its address")
                     .withNext(
                             Step.run("member", "add", id, "HOST:PORT"),
-                            Step.note("or start it " + ProbedNode.howToStart(view)));
+                            Step.note("or start the node " + ProbedNode.howToStart(view)));
         }
         return MemberArguments.address(member.address());
     }

@@ -40,7 +40,8 @@ final class MemberListCommand extends Verb {
                 MATCH is the last index that a member has confirmed to the leader. LAG is the number
                 of entries that the member lacks. -o wide adds the disk id, which identifies the
                 member's data directory.
-                PRIORITY appears if the members differ in raftd's --leader-priority.
+                The PRIORITY column appears only if the members have different values for raftd's
+                --leader-priority option.
                 $ raftctl member list
                 $ raftctl member list -o json
                 """);

@@ -23,10 +23,11 @@ import org.jspecify.annotations.Nullable;
 final class MemberReconfigureCommand extends Verb {
     private final Value<String> voterList = syntax.text(
                     "ID=ADDR,...",
-                    "all voters; omit ADDR for a member, or for a node that is waiting to join")
+                    "the complete list of voters; ADDR is optional for members and for nodes"
+                            + " that are waiting to join")
             .required();
     private final Option<String> learnerList = syntax.text("--learners ID=ADDR,...", """
-            all learners, in the same form; by default, there are none
+            the complete list of learners, in the same format as the voters (default: none)
             """);
     private final Value<Duration> stallTimeout = SharedOptions.joinStall(syntax);
     private final ChangeOptions options = new ChangeOptions(syntax);
@@ -34,10 +35,10 @@ final class MemberReconfigureCommand extends Verb {
     MemberReconfigureCommand() {
         super(Effect.CHANGES_CLUSTER, """
                 Change the membership to match a list
-                Adds, promotes, demotes and moves members as needed, and replaces those that run on
-                an empty disk. Every voter or learner that you do not list is removed for good. The
-                command shows these steps and asks for confirmation. You can use --dry-run before
-                you start the new nodes.
+                Adds, promotes and demotes members as needed, updates their addresses, and replaces
+                members that were restarted with an empty disk. Every voter or learner that you do
+                not list is removed permanently. The command shows these steps and asks for
+                confirmation. You can use --dry-run before you start the new nodes.
                 Prints 'unchanged' if the members are already as listed. Exit code 11 means that the
                 change is not complete. Run the same command again to continue.
                 $ raftctl member reconfigure n1,n2,n4

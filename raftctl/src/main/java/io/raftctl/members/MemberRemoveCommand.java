@@ -38,7 +38,7 @@ final class MemberRemoveCommand extends Verb {
             changes.confirmAndExecute(
                     ChangeMembers.newBuilder().setRemove(member),
                     new ChangeDescription(id + " is no longer a member"),
-                    "Remove " + id + "? Its data directory can never join again.");
+                    "Remove " + id + "? It can never rejoin with its old data.");
         }
     }
 }

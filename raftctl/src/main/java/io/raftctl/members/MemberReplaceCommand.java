@@ -38,7 +38,7 @@ final class MemberReplaceCommand extends Verb {
                     "id or address of the voter to replace")
             .required();
     private final Value<String> newText = syntax.text("NEW", """
-            id of the node that takes its place, or NEW=HOST:PORT
+            id of the replacement node, or NEW=HOST:PORT
             """).required();
     private final Option<String> addressText = syntax.text("ADDR", """
             HOST:PORT of the new node; you can omit it if the new node is already a member, is
@@ -59,12 +59,12 @@ final class MemberReplaceCommand extends Verb {
 
     MemberReplaceCommand() {
         super(Effect.CHANGES_CLUSTER, """
-                Put a new node in a voter's place
+                Replace a voter with a new node
                 The new node joins as a learner and catches up. It then replaces the old voter in
                 one step. The old voter can never join again with its old data directory.
                 If a node has lost its disk, start the node with an empty data directory and
-                --join. Then pass the node's id as both OLD and NEW. If an earlier replacement node
-                has also lost its disk, the command removes that node.
+                --join. Then pass the node's id as both OLD and NEW. If an earlier attempt left
+                behind a replacement node that has also lost its disk, that node is removed.
                 Asks for confirmation. Prints 'unchanged' if the voter was already replaced. Exit
                 code 11 means that the new node is a learner, but the change is not complete. Run
                 the same command again to continue.
@@ -114,12 +114,12 @@ final class MemberReplaceCommand extends Verb {
                             .withNext(
                                     Step.run("doctor"),
                                     Step.note("to replace the disk, start " + id
-                                            + " on an empty directory first"));
+                                            + " with an empty data directory first"));
                 }
                 changes.checkAddress(old, address);
                 changes.print(description(id, id), changes.confirmVoter(old));
                 if (!globals().format().isJson()) {
-                    globals().say(id + " is already a voter with its current disk");
+                    globals().say(id + " is already a voter, and its disk has not changed");
                 }
                 return;
             }
@@ -162,9 +162,9 @@ final class MemberReplaceCommand extends Verb {
 
     private static String question(String old, String successor) {
         return old.equals(successor)
-                ? "Replace the disk of " + old + "? Its old data directory can never join again."
-                : "Replace " + old + " with " + successor + "? The data directory of " + old
-                        + " can never join again.";
+                ? "Replace the disk of " + old + "? It can never rejoin with its old data."
+                : "Replace " + old + " with " + successor + "? " + old
+                        + " can never rejoin with its old data.";
     }
 
     private Successor successor(

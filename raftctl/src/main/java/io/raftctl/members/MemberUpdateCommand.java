@@ -29,7 +29,7 @@ final class MemberUpdateCommand extends Verb {
                 The command connects to the new address first, and fails if a different node answers
                 there. If nothing answers at the new address, the command still makes the change,
                 provided that the other voters form a quorum without this member. However, if the
-                member is running and already advertises the new address, you need --force.
+                member is running and advertises that unreachable address, you must pass --force.
                 If all members have moved, they cannot find each other, so there is no leader. In
                 that case, start all members, pass their new addresses with -e, and run this command
                 once for each member. The first update sends the new addresses to all members, so
@@ -90,8 +90,9 @@ final class MemberUpdateCommand extends Verb {
         }
         changes.print(
                 new ChangeDescription(
-                        "the members know that " + leaving.name() + " is at " + address,
-                        List.of("the members learn that " + leaving.name() + " is at " + address),
+                        "the members were told that " + leaving.name() + " is at " + address,
+                        List.of("the members are told that " + leaving.name() + " is at "
+                                + address),
                         false),
                 changes.currentMembers().build());
     }

@@ -108,7 +108,8 @@ record ProbedNode(Endpoint address, Status status) {
         }
         if (addresses.size() > 1) {
             throw Failure.usage("several nodes are waiting to join as " + id)
-                    .withNext("add the address of the right one: " + Phrases.or(addresses));
+                    .withNext("specify the address of the node that you want: "
+                            + Phrases.or(addresses));
         }
         if (!globals.format().isJson()) {
             globals.say(id + " is waiting to join at " + addresses.getFirst());
@@ -125,10 +126,11 @@ record ProbedNode(Endpoint address, Status status) {
 
     private static Step toReach(String id, Endpoint address, ClusterView view) {
         return advertises(id, address, view)
-                ? Step.of("check the network, or restart " + id + " with the right --advertise")
+                ? Step.of("check the network, or restart " + id
+                        + " with the right --advertise address")
                 : Step.manual(
                         ManualAction.START,
-                        "start raftd there; if it is still starting, add --timeout 30s",
+                        "start raftd at that address; if it is still starting, add --timeout 30s",
                         id);
     }
 
@@ -249,7 +251,7 @@ record ProbedNode(Endpoint address, Status status) {
             throw new Failure(
                             ErrorCode.REFUSED,
                             id() + " at " + address + " was removed from the cluster")
-                    .withDetails(List.of("its data directory can never join again"))
+                    .withDetails(List.of("it can never rejoin with its old data"))
                     .withNext(advice);
         }
         // A node whose list names a member has merely not reached this cluster yet.
@@ -266,7 +268,7 @@ record ProbedNode(Endpoint address, Status status) {
             changes.checkConflict(asLearner(inPlace));
         }
         if (JoinerView.hasFullDisk(status)) {
-            throw new Failure(ErrorCode.REFUSED, id() + " has no disk space left for a log")
+            throw new Failure(ErrorCode.REFUSED, id() + " cannot join, because its disk is full")
                     .withNext(joiner().freeDisk());
         }
         String tooSmall = joiner().sizeProblem(changes.view());

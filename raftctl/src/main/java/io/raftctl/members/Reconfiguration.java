@@ -165,7 +165,7 @@ final class Reconfiguration {
                 && voters().size() - down.size() < Voters.majority(voters().size())) {
             throw new Failure(
                             ErrorCode.REFUSED,
-                            "this would stop all writes: " + Phrases.and(down)
+                            "this change would stop all writes: " + Phrases.and(down)
                                     + (down.size() == 1 ? " is down" : " are down"))
                     .unchanged()
                     .withNext(Step.run("doctor"), Step.note("--force overrides this check"));

@@ -104,7 +104,8 @@ final class InteractiveShell {
         Thread preparation = new Thread(session::prepare, "completion");
         preparation.setDaemon(true);
         preparation.start();
-        session.say("Type help for the commands. Tab completes, Ctrl-C interrupts, Ctrl-D exits.");
+        session.say(
+                "Type help to list the commands. Tab completes, Ctrl-C interrupts, Ctrl-D exits.");
         while (true) {
             session.refresh(PROMPT_WAIT);
             String text;

@@ -25,7 +25,7 @@ public final class ShellCommand extends Verb {
     private final Option<Path> fileParameter =
             syntax.path("FILE", "the script to run; - is standard input");
     private final Option<Path> fileOption =
-            syntax.path("-f --file FILE", "another way to pass FILE");
+            syntax.path("-f --file FILE", "the script to run; the same as the FILE argument");
     private final Flag noHistory =
             syntax.flag("--no-history", "do not read or save the command history");
 

@@ -157,7 +157,7 @@ final class WordSplitter {
     private int unclosed(int i, String rest) {
         word.append(rest);
         open = text.charAt(i);
-        error(i, "the " + open + " is not closed", "add the closing " + open, "quote");
+        error(i, "the opening " + open + " is not closed", "add the closing " + open, "quote");
         return text.length();
     }
 

@@ -105,7 +105,7 @@ class VerbShellTest {
                 .contains("n1", "n3", " done ")
                 .doesNotContain("\\x1b");
         assertThat(run("member remove n9")).contains("no member 'n9'", "exit code 7");
-        assertThat(run("kv get 'a")).contains("the ' is not closed", "exit code 2");
+        assertThat(run("kv get 'a")).contains("the opening ' is not closed", "exit code 2");
     }
 
     @Test

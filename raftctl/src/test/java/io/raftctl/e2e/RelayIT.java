@@ -156,7 +156,7 @@ class RelayIT {
             daemons.get(id).start();
             Files.delete(asked);
         }
-        assertThat(restart.join().out()).endsWith("Restarted 3 nodes with 1 change of leader\n");
+        assertThat(restart.join().out()).endsWith("Restarted 3 nodes with 1 leader change\n");
     }
 
     @Test

@@ -145,7 +145,7 @@ class UndoIT {
         String retry = send(put.build());
 
         assertThat(daemons.inside("undo", "--index", retry, "--yes").err())
-                .contains("only repeated entry " + original + "; undo that one");
+                .contains("was only a retry of entry " + original + "; undo the original");
     }
 
     @Test
@@ -281,7 +281,7 @@ class UndoIT {
                     .contains("changed 1 key");
             daemons.succeed("undo", "--index", expiring, "--yes");
             assertThat(daemons.succeed("undo", created, "--dry-run").err())
-                    .contains("created only keys that have expired since");
+                    .contains("only created keys that have since expired");
 
             assertThat(scan(client)).containsOnlyKeys("app/leased", "app/plain", "app/timed");
             assertThat(daemons.look("kv", "get", "kept").get("value").getAsString())

@@ -313,7 +313,7 @@ class ChangeVerbsTest {
         Result removed = cli.run("member", "remove", "n3", "--yes");
         assertThat(removed.exit()).isZero();
         assertThat(removed.err())
-                .isEqualTo("None of your endpoints is still a member\n"
+                .isEqualTo("None of your endpoints points to a current member\n"
                         + "  next: export RAFTCTL_ENDPOINTS=" + cluster.node(1).address() + ","
                         + cluster.node(2).address() + "\n");
         assertThat(member("remove", "n2", "--yes").err()).isEmpty();

@@ -70,7 +70,7 @@ class MemberReplaceCommandTest {
                 .run("member", "replace", "n3", "n4", n4.address(), "--yes");
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.err())
-                .endsWith("None of your endpoints is still a member\n"
+                .endsWith("None of your endpoints points to a current member\n"
                         + "  next: export RAFTCTL_ENDPOINTS="
                         + cluster.node(1).address() + "," + cluster.node(2).address() + ","
                         + n4.address() + "\n");
@@ -163,7 +163,7 @@ class MemberReplaceCommandTest {
         refused(
                 no,
                 1,
-                "Replace n3 with n4? The data directory of n3 can never join again. [y/N]",
+                "Replace n3 with n4? n3 can never rejoin with its old data. [y/N]",
                 "nothing changed");
         assertThat(cluster.changes()).isEmpty();
         Result yes = cluster.cli().with("RAFTCTL_STDIN_TTY", "1").stdin("yes\n").run(words);

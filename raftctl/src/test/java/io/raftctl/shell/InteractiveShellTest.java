@@ -191,7 +191,7 @@ class InteractiveShellTest {
     @Test
     void readsConfirmationsFromTerminal() throws Exception {
         type("member remove n3\r");
-        awaitText(screen, "Remove n3? Its data directory can never join again. [y/N]");
+        awaitText(screen, "Remove n3? It can never rejoin with its old data. [y/N]");
         type("n\r");
         awaitText(err, "not confirmed");
         type("member remove n3\r");

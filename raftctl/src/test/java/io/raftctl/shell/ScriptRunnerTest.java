@@ -122,7 +122,7 @@ class ScriptRunnerTest {
         Result open = stdin("version\nkv put a 'x\ny\n");
         assertThat(open.exit()).isEqualTo(2);
         assertThat(open.err()).isEqualTo("""
-                raftctl: stdin:2: column 10: the ' is not closed
+                raftctl: stdin:2: column 10: the opening ' is not closed
                   next: add the closing '
                 """);
         Result pipe = stdin("kv put a 'x\ny' | cat\n");

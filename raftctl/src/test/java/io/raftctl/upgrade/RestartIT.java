@@ -104,7 +104,7 @@ class RestartIT {
         assertThat(ended.out())
                 .as("%s", ended)
                 .contains(order.get(nodes - 1) + "  leader    handed over to n")
-                .endsWith("Restarted " + nodes + " nodes with 1 change of leader\n");
+                .endsWith("Restarted " + nodes + " nodes with 1 leader change\n");
         assertThat(hook.asked()).isEqualTo(order);
         JsonObject status = daemons.status();
         assertThat(status.get("term").getAsLong()).isEqualTo(term + 1);

@@ -82,7 +82,7 @@ final class Changes {
         } else {
             throw new Failure(
                             ErrorCode.NOT_FOUND,
-                            "the history no longer contains changes that the undo needs")
+                            "the changes that the undo needs have been compacted from the history")
                     .withNext("run this command again to read them from the log");
         }
     }

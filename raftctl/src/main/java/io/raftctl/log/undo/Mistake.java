@@ -67,8 +67,8 @@ final class Mistake {
                             "no entry in " + range + " was written by " + Phrases.or(by))
                     .withDetails(List.of(
                             mistake.others.isEmpty()
-                                    ? "the cluster did not record their callers"
-                                    : "their callers are "
+                                    ? "no client names were recorded for these entries"
+                                    : "these entries were written by "
                                             + Phrases.and(mistake.others.stream()
                                                     .limit(10)
                                                     .toList())))
@@ -79,7 +79,7 @@ final class Mistake {
             throw new Failure(
                             ErrorCode.REFUSED,
                             "entry " + mistake.lastUnnamed
-                                    + " has no recorded caller, so --by might miss it")
+                                    + " has no recorded client name, so --by might miss it")
                     .withDetails(List.of("it was written by an older release"))
                     .withNext("omit --by, or begin the range after entry " + mistake.lastUnnamed);
         }
@@ -136,13 +136,13 @@ final class Mistake {
     /** Describes what the entries did, for a mistake that has no change to reverse. */
     String withoutEffect() {
         if (hasRestore) {
-            return "only staged keys for a restore; undo the later entry that commits it";
+            return "only staged keys for a restore; undo the later entry that commits the restore";
         }
         if (original != null) {
-            return "only repeated entry " + original + "; undo that one";
+            return "was only a retry of entry " + original + "; undo the original entry instead";
         }
         return hasExpiry
-                ? "only expired leases, and an expiry cannot be undone"
+                ? "recorded only lease expirations, which cannot be undone"
                 : "did not change any matching key";
     }
 

@@ -37,11 +37,11 @@ final class Reversal {
                 "were changed later, and are left as they are"),
         ALREADY_UNDONE("is already reverted", "are already reverted"),
         LEASE_ENDED(
-                "is left out, because its lease has ended",
-                "are left out, because their leases have ended"),
+                "is left out, because its lease has expired or was revoked",
+                "are left out, because their leases have expired or were revoked"),
         DEADLINE_UNKNOWN(
-                "is left out, because its time to live is unknown",
-                "are left out, because their times to live are unknown"),
+                "is left out, because its TTL is unknown",
+                "are left out, because their TTLs are unknown"),
         LOCK(
                 "is left out, because it belongs to a lock",
                 "are left out, because they belong to locks");

@@ -43,10 +43,10 @@ public final class UndoCommand extends Verb {
     private final Option<String> bare =
             syntax.text("INDEX", "short for --index; use --index in scripts");
     private final Option<String> entries =
-            syntax.text("--index INDEX", "index of the entry, or FROM..TO for several");
+            syntax.text("--index INDEX", "log index of the entry to undo, or a range FROM..TO");
     private final Option<String> revisions = syntax.text("--revision REVISION", """
-            revision of the write, as printed by kv put or kv history, or FROM..TO for several. Note
-            that kv incr prints a value, not a revision
+            revision of the write to undo, or a range FROM..TO. kv put and kv history print
+            revisions, but kv incr prints a value
             """);
     private final Value<String> prefix =
             syntax.text("--prefix PREFIX", """
@@ -54,25 +54,25 @@ public final class UndoCommand extends Verb {
             """).narrowing().orElse("");
     private final Value<List<String>> by =
             syntax.text("--by NAME", """
-            reverse only the entries of this caller, or of this session
+            reverse only the writes made by the client or session NAME
             """).narrowing().repeatable();
     private final Flag dryRun = SharedOptions.dryRun(syntax);
 
     public UndoCommand() {
         super(Effect.CHANGES_KEYS, """
                 Reverse a wrong write, and keep the later ones
-                Shows what the entries did, asks for confirmation, and writes each key back as it
-                was. This works for puts, deletes, transactions, and the entry that commits a
-                restore. 'raftctl log show' finds the entries.
+                Shows what the specified log entries changed, asks for confirmation, and reverts
+                each key to its previous state. This works for puts, deletes, transactions, and the
+                entry that commits a restore. Use 'raftctl log show' to find the entries.
                 A key that was changed later is left as it is, even if that happens during the undo.
-                An expiring key comes back with the time that it has left. Locks are never restored.
+                A key with a TTL is restored with its remaining TTL. Locks are never restored.
                 An undo of up to 128 keys is atomic, except that Kubernetes objects are written one
                 by one.
                 If the command stops partway, run it again.
-                If the history no longer has the change, or a key's lease has ended, raftctl replays
-                the log, which takes as much memory as a node's state.
-                Exit code 6: all the keys were changed again later, or you passed --yes and a bare
-                INDEX that is also the revision of another write.
+                If the change has been compacted, or a key's lease no longer exists, raftctl replays
+                the log. To do so, it needs enough memory to hold all of a node's data.
+                Exit code 6: all the keys were changed again later, or you passed --yes with a
+                number that could be either an index or a revision (use --index or --revision).
                 Exit code 7: the entries are too old, and no node has them any more.
                 Exit code 11: only some of the keys were written back.
                 $ raftctl undo --index 8214

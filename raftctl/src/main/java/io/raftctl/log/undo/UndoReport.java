@@ -72,7 +72,7 @@ record UndoReport(
             }
         }
         if (effects.isEmpty() && plan.expired() > 0) {
-            effects.add("created only keys that have expired since");
+            effects.add("only created keys that have since expired");
         }
         List<String> callers = mistake.callers().stream()
                 .map(name -> Text.printable(name.getBytes(StandardCharsets.UTF_8)))
@@ -134,9 +134,9 @@ record UndoReport(
                 .unchanged()
                 .withDetails(lines())
                 .withNext(
-                        Step.of("to undo the later writes too, preview this command:")
+                        Step.of("to undo the later writes too, use a wider range:")
                                 .command(words),
-                        Step.note("that range also includes all other writes in between"));
+                        Step.note("preview it first, because it undoes every write in between"));
     }
 
     /** Returns the printable ASCII with which two keys both begin. */

@@ -104,7 +104,9 @@ final class LeadershipTransfer {
     private static String voter(ClusterView view, String name) {
         NodeView node = MemberArguments.required(view, name);
         if (!node.isVoter()) {
-            throw new Failure(ErrorCode.REFUSED, node.name() + " is a learner and cannot lead")
+            throw new Failure(
+                            ErrorCode.REFUSED,
+                            node.name() + " is a learner, so it cannot become the leader")
                     .withNext(Step.note("to make it a voter:")
                             .command("member", "promote", node.name()));
         }

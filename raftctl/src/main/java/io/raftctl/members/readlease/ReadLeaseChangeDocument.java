@@ -27,9 +27,9 @@ record ReadLeaseChangeDocument(boolean dryRun, @Nullable Lease before, MembersCh
     private static String describe(@Nullable Lease lease) {
         return lease == null
                 ? "off: each linearizable read needs a quorum"
-                : "on: " + ReadLeaseTerms.duration(lease.durationMs()) + "; with "
+                : "on: " + ReadLeaseTerms.duration(lease.durationMs()) + "; allowing for "
                         + ReadLeaseTerms.percentage(lease.maxDriftPpm())
-                        + " clock drift, the leader uses "
+                        + " clock drift, the leader trusts it for "
                         + ReadLeaseTerms.duration(lease.trustedMs());
     }
 

@@ -13,7 +13,7 @@ public final class ReadLeaseCommand extends VerbGroup {
     public ReadLeaseCommand() {
         super("""
                 Let the leader answer reads without asking a quorum
-                For the leases of keys, see 'raftctl leases'.
+                For leases that give keys a TTL, see 'raftctl leases'.
                 $ raftctl read-lease show
                 $ raftctl read-lease on --duration 500ms --dry-run
                 $ raftctl read-lease off

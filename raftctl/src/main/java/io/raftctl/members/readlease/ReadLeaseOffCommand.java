@@ -12,9 +12,9 @@ final class ReadLeaseOffCommand extends Verb {
 
     ReadLeaseOffCommand() {
         super(Effect.CHANGES_CLUSTER, """
-                Ask a quorum before each read
-                The leader confirms each linearizable read with a quorum. This is the
-                default. Prints 'unchanged' if the read lease is already off.
+                Turn the read lease off
+                The leader then confirms each linearizable read with a quorum, which is the default.
+                Prints 'unchanged' if the read lease is already off.
                 $ raftctl read-lease off
                 $ raftctl read-lease off --dry-run
                 """);

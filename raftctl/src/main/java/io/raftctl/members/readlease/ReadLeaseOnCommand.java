@@ -21,7 +21,8 @@ final class ReadLeaseOnCommand extends Verb {
     private static final int FEW_HEARTBEATS = 3;
 
     private final Value<Duration> duration = syntax.duration(
-                    "--duration DURATION", "length of the lease, from 10ms to 10m (default 1s)")
+                    "--duration DURATION",
+                    "length of the read lease, from 10ms to 10m (default 1s)")
             .orElse(Duration.ofSeconds(1));
     private final Value<String> maxDrift =
             syntax.text("--max-drift PERCENT", """
@@ -67,7 +68,7 @@ final class ReadLeaseOnCommand extends Verb {
             if (duration.get().toMillis() < FEW_HEARTBEATS * heartbeatMs
                     && !globals().format().isJson()) {
                 globals()
-                        .say("This lease may expire between heartbeats, which are "
+                        .say("The read lease may expire between heartbeats, which are "
                                 + Phrases.duration(heartbeatMs) + " apart");
             }
         }

@@ -28,11 +28,11 @@ final class ReadLeaseShowCommand extends Verb {
     ReadLeaseShowCommand() {
         super(Effect.READS_CLUSTER, """
                 Show the read lease
-                With the read lease on, the leader may answer reads without asking the other nodes
-                for a limited time after each confirmation by a quorum. The column TRUSTED shows
-                that time. It equals the duration of the read lease minus an allowance for clock
-                drift. CONFIG is the log index at which the cluster's configuration was last
-                changed.
+                With the read lease on, each time a quorum confirms the leader, the leader may
+                answer reads for a limited time without contacting the other nodes. The TRUSTED
+                column shows that time, which is the duration of the read lease minus an allowance
+                for clock drift. CONFIG is the log index at which the cluster's configuration was
+                last changed.
                 $ raftctl read-lease show
                 $ raftctl read-lease show -o json
                 """);

@@ -42,13 +42,13 @@ record CommandTemplate(List<String> words) {
             if (!address.host().startsWith("-")) {
                 return address;
             }
-            problem = "'" + node.address() + "' would be read as an option";
+            problem = "its address '" + node.address() + "' would be mistaken for an option";
         } catch (InvalidInputException e) {
             problem = e.getMessage();
         }
         throw new Failure(
                         ErrorCode.REFUSED,
-                        "cannot put " + node.name() + " in a command: " + problem)
+                        "cannot build the restart command for " + node.name() + ": " + problem)
                 .withNext(Step.run("member", "list"));
     }
 

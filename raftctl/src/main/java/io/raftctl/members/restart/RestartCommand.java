@@ -41,12 +41,12 @@ public final class RestartCommand extends Verb {
 
     private final List<RestartedNode> restarted = new ArrayList<>();
     private final Value<List<String>> words = syntax.text("CMD", """
-            the program that restarts one node, and its arguments; they are not run through a shell
+            the command that restarts one node, with its arguments; it is not run through a shell
             """).oneOrMore();
     private final Option<Long> sinceMs =
             syntax.option("--since TIME", Long.class, RestartCommand::parseSince, """
-            continue a run: skip nodes that have started since TIME, and begin with nodes that are
-            down
+            resume an interrupted rolling restart: skip the nodes that have started since TIME, and
+            begin with the nodes that are down
             """);
     private final Value<List<String>> skip = syntax.text("--skip ID", """
             do not restart this member, even if it is down; may be repeated
@@ -98,8 +98,8 @@ public final class RestartCommand extends Verb {
             throw notForOneNode(words.get().getFirst());
         }
         if (typed.indexOf("--") != typed.size() - words.get().size() - 1) {
-            throw Failure.usage("cannot tell where the command to run on each node begins")
-                    .withNext("write all of raftctl's options, then --, then the command");
+            throw Failure.usage("cannot tell raftctl's options from your restart command")
+                    .withNext("put raftctl's options first, then --, then your restart command");
         }
         CommandTemplate command = new CommandTemplate(words.get());
         if (!command.namesTheNode()) {
@@ -170,7 +170,7 @@ public final class RestartCommand extends Verb {
                         && skipped().stream().noneMatch(node::isCalled))) {
             return new Failure(ErrorCode.REFUSED, obstacle)
                     .unchanged()
-                    .withNext("run this on a machine that can reach every member");
+                    .withNext("run this command on a machine that can reach every member");
         }
         List<String> down = names(run.latest().members().stream()
                 .filter(node ->
@@ -187,7 +187,7 @@ public final class RestartCommand extends Verb {
                                                 "start " + Phrases.and(down) + ", or add --skip "
                                                         + String.join(",", down),
                                                 down),
-                                        Step.of("to have your restart command start it:")
+                                        Step.of("to start the nodes with your restart command:")
                                                 .command(continuation(run.nowMs())
                                                         .arguments())
                                                 .otherwise()));
@@ -269,13 +269,15 @@ public final class RestartCommand extends Verb {
 
     /** A single word without {@code --} is more likely a node than a program. */
     private static Failure notForOneNode(String id) {
-        return Failure.usage("restart expects a command that restarts a node, not '" + id + "'")
+        return Failure.usage("restart takes the command to run for each node, but '" + id
+                        + "' looks like a node id")
                 .withNext(
-                        Step.note("for one node:").command("member", "can-stop", id),
+                        Step.note("to restart one node, first check:")
+                                .command("member", "can-stop", id),
                         Step.note("then on its host: systemctl restart raftd"),
-                        Step.note("in the playground, kill and start it:")
+                        Step.note("in the playground, kill the node and then start it:")
                                 .command("playground", "kill", id),
-                        Step.note("for all nodes, put -- before your restart command:")
+                        Step.note("to restart all nodes, put -- before your command; see:")
                                 .command("restart", "--help"));
     }
 
@@ -295,7 +297,7 @@ public final class RestartCommand extends Verb {
         String line = restarted.isEmpty()
                 ? "unchanged"
                 : "Restarted " + Phrases.count(restarted.size(), "node") + " with "
-                        + Phrases.count(leaderChanges, "change") + " of leader";
+                        + Phrases.count(leaderChanges, "leader change");
         print(
                 line,
                 json -> json.change(false, !restarted.isEmpty())

@@ -155,7 +155,7 @@ final class RestartLock implements AutoCloseable {
     void confirm() {
         Outcome renewed = renew();
         if (renewed == null) {
-            throw new Failure(ErrorCode.REFUSED, "another restart has taken over");
+            throw new Failure(ErrorCode.REFUSED, "another rolling restart has taken over the lock");
         }
         Failure.check(renewed);
     }

@@ -149,7 +149,8 @@ final class RollingRestart {
                     throw new Failure(
                                     ErrorCode.REFUSED,
                                     node.name() + " restarted unexpectedly, so it may have crashed")
-                            .withNext("read the log of " + node.name() + " before you continue");
+                            .withNext("check raftd's log messages on " + node.name()
+                                    + " before you continue");
                 }
                 seenMs.put(node.diskId(), nowMs());
             }

@@ -39,7 +39,7 @@ public final class LogTimes {
         long start = Math.max(firstIndex, all.lastIndex() + 1);
         for (long next = start; next <= last; next = all.lastIndex() + 1) {
             if (next > start) {
-                progress.show(next - start, last - start, "Reading the time of entry " + next);
+                progress.show(next - start, last - start, "Reading the timestamp of entry " + next);
             }
             log.entries(next, NodeLog.PAGE_BYTES).forEach(all::add);
         }

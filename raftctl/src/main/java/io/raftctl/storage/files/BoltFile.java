@@ -80,7 +80,8 @@ public final class BoltFile {
                     name
                             + (size == 0
                                     ? " is empty"
-                                    : " is not an etcd backup, or must be uncompressed first"),
+                                    : " is not an etcd backup; if it is compressed,"
+                                            + " decompress it first"),
                     List.of(),
                     "specify a file from 'etcdctl snapshot save', or etcd's member/snap/db",
                     "for a backup of raftd, use 'raftctl snapshot restore'");
@@ -243,7 +244,7 @@ public final class BoltFile {
 
         void page(long id, long parent, int depth) throws IOException {
             if (id < 2 || id >= meta.pages || depth > MAX_DEPTH) {
-                throw damaged(parent, "page " + id + " is not a valid page of the tree");
+                throw damaged(parent, "page " + id + " is not a valid B+tree page");
             }
             long offset = id * meta.pageSize;
             ByteBuffer start = read(offset, meta.pageSize);

@@ -29,7 +29,7 @@ class UndoByCallerTest {
             Cli.Result result = cluster.cli()
                     .run("undo --index 5..6 --by abcdef01 --by alice --dry-run".split(" "));
 
-            assertThat(result.err()).contains("entry 5 has no recorded caller", "omit --by");
+            assertThat(result.err()).contains("entry 5 has no recorded client name", "omit --by");
             assertThat(result.exit()).isEqualTo(6);
         }
     }

@@ -53,7 +53,8 @@ class ReadLeaseCommandTest {
         assertThat(on.err()).isEmpty();
         assertThat(on.out())
                 .isEqualTo(
-                        "The read lease is on: 1 s; with 1% clock drift, the leader uses 990 ms\n");
+                        "The read lease is on: 1 s; allowing for 1% clock drift,"
+                                + " the leader trusts it for 990 ms\n");
         assertThat(cluster.changes())
                 .extracting(change -> change.getSetLease().getLease())
                 .containsExactly(wire(1000, 10_000));
@@ -69,7 +70,7 @@ class ReadLeaseCommandTest {
     void setsDurationAndDrift(String duration, String drift, long ms, long ppm, String trusted) {
         Result on = lease("on", "--duration", duration, "--max-drift", drift);
         assertThat(on.exit()).as(on.err()).isZero();
-        assertThat(on.out()).contains("with " + drift + " clock drift, the leader uses " + trusted);
+        assertThat(on.out()).contains(drift + " clock drift, the leader trusts it for " + trusted);
         assertThat(on.out().lines())
                 .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
         assertThat(cluster.changes().get(0).getSetLease().getLease()).isEqualTo(wire(ms, ppm));
@@ -115,7 +116,7 @@ class ReadLeaseCommandTest {
         assertThat(lease("on", "--duration", "1000ms", "--max-drift", "1.00%").out())
                 .isEqualTo("unchanged\n");
         assertThat(lease("on", "--max-drift", "2%").out())
-                .startsWith("The read lease is on: 1 s; with 2%");
+                .startsWith("The read lease is on: 1 s; allowing for 2%");
         assertThat(lease("on", "--max-drift", "2%", "--dry-run", "-o", "json").out())
                 .isEqualTo("{\"schema\":1,\"changed\":false,\"dryRun\":true,"
                         + "\"wouldChange\":false,\"configIndex\":21,"
@@ -195,7 +196,7 @@ class ReadLeaseCommandTest {
 
     @Test
     void warnsAboutShortLease() {
-        String remark = "This lease may expire between heartbeats, which are 100 ms apart\n";
+        String remark = "The read lease may expire between heartbeats, which are 100 ms apart\n";
         assertThat(lease("on", "--duration", "299ms").err()).isEqualTo(remark);
         assertThat(lease("on", "--duration", "300ms").err()).isEmpty();
         assertThat(lease("on", "--duration", "20ms", "-q").err()).isEmpty();

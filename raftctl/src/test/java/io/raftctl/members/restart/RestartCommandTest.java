@@ -162,7 +162,7 @@ class RestartCommandTest {
     void whatANodeReportsNeverBecomesAnOptionOrACommand(String id, String address) {
         CommandTemplate command = new CommandTemplate(List.of("ssh", "{host}", "restart", "{id}"));
         assertThatThrownBy(() -> command.of(node(id, address)))
-                .hasMessageStartingWith("cannot put " + id + " in a command");
+                .hasMessageStartingWith("cannot build the restart command for " + id);
     }
 
     @Test
