@@ -70,7 +70,8 @@ final class Diagnostics {
             }
             LoggerFactory.getLogger(Diagnostics.class)
                     .warn(Advice.join(
-                            problem.problem(), "free some space; the node starts anyway"));
+                            problem.problem(),
+                            "free some disk space; the node is starting anyway"));
         }
         writer.writeTo(log);
     }

@@ -19,7 +19,7 @@ record InjectedFaults(LinkFaults links, AtomicLong fsyncDelayMs) implements Faul
 
     InjectedFaults() {
         this(new LinkFaults(), new AtomicLong());
-        log.warn("fault injection is on: any client can cut nodes off");
+        log.warn("fault injection is enabled: any client can partition the cluster");
     }
 
     @Override

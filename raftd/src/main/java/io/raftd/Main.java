@@ -131,14 +131,15 @@ public final class Main {
         if (!startsNoNode && invocation.detach() != Detachment.isAwaited()) {
             throw ExitException.usage(
                     verb.starts()
-                            ? verb.word() + " must be the launcher's first argument"
-                            : "--detach works only as an option of the launcher",
+                            ? "'" + verb.word() + "' must be the first argument of the raftd script"
+                            : "--detach works only on the command line of the raftd script",
                     "raftd start OPTIONS");
         }
         if (verb == Verb.RESTART) {
             if (startsNoNode && ConfigFile.isReadOnce(invocation.config())) {
                 throw ExitException.usage(
-                        "cannot restart with a piped configuration while a JVM agent uses a port",
+                        "cannot read the configuration from a pipe when restarting a node whose"
+                                + " JVM agent listens on a port",
                         "pass a file to --config");
             }
             try {
@@ -202,7 +203,8 @@ public final class Main {
 
     private static Advice explain(Throwable e, ExitCode code, Path data) {
         if (code == ExitCode.FAILED) {
-            return Advice.of("stopped by an internal error", "report it with this stack trace");
+            return Advice.of(
+                    "stopped by an internal error", "report this bug, with the stack trace");
         }
         return switch (e) {
             case StorageFailure failure -> ExitException.of(failure, data).advice();

@@ -354,7 +354,7 @@ final class Service {
         }
         Identity.Parent parent = found.opened().storage().parent();
         if (parent != null) {
-            log.info("this directory was created from the state {}", parent);
+            log.info("this data directory was created from the state {}", parent);
         }
         NodeSampler sampler = new NodeSampler(loop, () -> made.sample(allFsyncs));
         pages.readWith(made::tryRead);

@@ -125,7 +125,7 @@ final class StartupCheck {
         } else if (problem != null) {
             err.println("raftd: warning: " + problem.text());
         } else if (client.directory() != null) {
-            good("certificate in " + client.directory() + " for raftctl on this machine");
+            good("raftctl on this machine will use the certificate in " + client.directory());
         }
     }
 
@@ -187,7 +187,7 @@ final class StartupCheck {
             bad(
                     ExitCode.FOREIGN,
                     config.data() + " belongs to node " + owner + ", not " + config.id(),
-                    "--id " + owner + ", or another --data");
+                    "pass --id " + owner + ", or set --data to another directory");
         } else if (identity != null && identity.removed()) {
             bad(ExitException.removed(config));
         } else if (identity != null && identity.cluster() == null) {
@@ -291,7 +291,8 @@ final class StartupCheck {
         } catch (IOException e) {
             bad(
                     ExitCode.DISK_FAILED,
-                    "cannot write and fsync in " + directory + ": " + FileProblem.reason(e),
+                    "cannot write and fsync a test file in " + directory + ": "
+                            + FileProblem.reason(e),
                     "check the disk, or change --data");
         }
     }

@@ -27,7 +27,7 @@ class StartErrorsTranscriptTest {
         assertThat(catchThrowableOfType(ExitException.class, () -> config("0.0.0.0:7001"))
                         .text())
                 .isEqualTo("""
-                raftd: 0.0.0.0:7001 would be unencrypted
+                raftd: connections to 0.0.0.0:7001 would be unencrypted
                   next: create certificates with raftctl tls init, and add --tls DIR
                         on a trusted network, you can pass --insecure instead""");
     }
@@ -38,14 +38,14 @@ class StartErrorsTranscriptTest {
                         .text())
                 .isEqualTo("""
                 raftd: /d is empty
-                  next: --bootstrap ID=HOST:PORT,... (new cluster) or --join HOST:PORT""");
+                  next: use --bootstrap ID=HOST:PORT,... for a new cluster, or --join HOST:PORT""");
     }
 
     @Test
     void removedNode() {
         assertThat(ExitException.removed(config("127.0.0.1:7001")).text()).isEqualTo("""
                 raftd: n4 was removed from the cluster
-                  next: to add it again, empty /d and start it with --join
+                  next: to add it again, empty /d and start the node with --join
                         raftctl member add n4 127.0.0.1:7001""");
     }
 

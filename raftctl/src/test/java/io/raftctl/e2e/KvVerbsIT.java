@@ -118,7 +118,7 @@ class KvVerbsIT {
     private void deletionsAndMistakes() {
         transcript.replacing("(\"expiresAt\":\")[^\"]+", "$1TIME");
         transcript.replacing("(\"lease\":\")[^\"]+", "$1ID");
-        transcript.replacing("(the state's limit of ).*", "$1SIZE");
+        transcript.replacing("(the state size limit of ).*", "$1SIZE");
         run("""
             kv put a/alive yes --ttl 1h
             kv export a/

@@ -73,7 +73,7 @@ class LocalClientIT {
     void checkObjectsToWhatWouldFail() throws IOException {
         assertCheck("", 0, "warning: raftctl on this machine", "not valid for a TLS client");
         assertCheck(BACKUP, 2, "next: add --local-tls DIR");
-        assertCheck(LOCAL, 0, "ok: certificate in " + dir + "/local for raftctl");
+        assertCheck(LOCAL, 0, "will use the certificate in " + dir + "/local");
         assertCheck(LOCAL + BACKUP, 2, "may not read all keys");
         assertCheck(LOCAL + READER + BACKUP, 0, "ok: certificate in");
         assertCheck(LOCAL + "deny = ['tls']", 2, "deny list");

@@ -111,18 +111,18 @@ class RunningNodeIT extends ScriptedNode {
         String plain = start + " --config a.toml";
         String tls = plain + " --tls pki/n1";
         succeed("raftctl tls init pki n1=" + address + "; " + plain);
-        assertFails(tls, 64, "without the new setting of tls");
-        assertFails(RELOAD + " --tls pki/n1", 6, "without the new setting of tls");
+        assertFails(tls, 64, "without the new setting for tls");
+        assertFails(RELOAD + " --tls pki/n1", 6, "without the new setting for tls");
 
         succeed(STOP + "; " + tls + " --accept-plain && " + tls + " --accept-plain");
-        assertFails(tls, 64, "setting of accept-plain");
-        assertFails(RELOAD + " --tls pki/n1", 6, "setting of accept-plain");
+        assertFails(tls, 64, "setting for accept-plain");
+        assertFails(RELOAD + " --tls pki/n1", 6, "setting for accept-plain");
         succeed(STOP + "; raftd check --config a.toml && " + tls);
 
         succeed("cp a.toml saved; echo 'deny = [\"web\"]' >>a.toml");
-        assertFails(tls, 64, "setting of deny");
+        assertFails(tls, 64, "setting for deny");
         succeed(RELOAD + " && " + tls + " && echo 'tls-min-version = \"1.3\"' >>a.toml");
-        assertFails(RELOAD, 6, "setting of tls-min-version");
+        assertFails(RELOAD, 6, "setting for tls-min-version");
 
         succeed(STOP + "; cp saved a.toml");
         assertFails(plain, 2, "has run with TLS");

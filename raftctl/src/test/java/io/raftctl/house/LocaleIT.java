@@ -65,7 +65,7 @@ class LocaleIT {
                 program raftd check --config Größe.toml | grep -o '(1)/Müller will be'
                 program raftctl shell -f Befehle-ä.txt
                 program raftd check --id n1 --listen 127.0.0.1:1 --join 127.0.0.1:2 \\
-                    --data Daten 2>&1 | grep -o '/.*/Daten contains no .*fung (1)/Daten does'
+                    --data Daten 2>&1 | grep -o '/.*/Daten has no data, but .*fung (1)/Daten does'
             done
             """;
 
@@ -91,7 +91,7 @@ class LocaleIT {
                 .hasSize(9)
                 .allMatch(line -> line.endsWith("/Müller will be")
                         || line.startsWith("raftctl ")
-                        || line.endsWith("/Überprüfung (1)/Daten contains no data, while " + temp
+                        || line.endsWith("/Überprüfung (1)/Daten has no data, but " + temp
                                 + "/??berpr??fung (1)/Daten does"));
     }
 

@@ -79,11 +79,11 @@ public final class AccountsFormat {
             Accounts accounts = new Accounts(
                     in.getLong(), in.getLong(), in.get() != 0, bytes(in), users(in), roles(in));
             if (!Arrays.equals(accounts.encoded(), bytes)) {
-                throw new IllegalArgumentException("the users and roles are malformed");
+                throw new IllegalArgumentException("the user and role data is malformed");
             }
             return accounts;
         } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
-            throw new IllegalArgumentException("the users and roles are truncated or damaged", e);
+            throw new IllegalArgumentException("the user and role data is truncated or damaged", e);
         }
     }
 

@@ -36,7 +36,8 @@ final class MemberLimitsFile {
             }
         } catch (IOException | IllegalArgumentException e) {
             log.warn(
-                    "cannot read {}: {}; the members will report their limits again",
+                    "cannot read {}: {}; the other members will report their state size limits"
+                            + " again",
                     name,
                     e.getMessage());
         }

@@ -103,7 +103,7 @@ public final class Shutdown {
 
         @Override
         public void refused(Refusal refusal) {
-            log.info("could not hand leadership over: {}", refusal.advice().summary());
+            log.info("could not transfer leadership: {}", refusal.advice().summary());
             drain();
         }
     }

@@ -54,7 +54,7 @@ record BackupTable(Map<String, Object> values, Duration interval) {
             }
             case "keep" -> {
                 if (!(value instanceof Long count && count >= 1)) {
-                    throw new InvalidInputException(problem + "an integer from 1", "keep = 7");
+                    throw new InvalidInputException(problem + "a positive integer", "keep = 7");
                 }
             }
             case "compress" -> {

@@ -89,7 +89,7 @@ public final class ConfigFile {
             }
             throw ExitException.usage(
                     "cannot read " + file + ": " + FileProblem.reason(e),
-                    "set --config to a TOML file that " + System.getProperty("user.name")
+                    "set --config to a TOML file that the user " + System.getProperty("user.name")
                             + " can read");
         }
     }
@@ -163,7 +163,7 @@ public final class ConfigFile {
                                 entry.getValue().content() instanceof String role ? role : ""));
             } catch (InvalidInputException e) {
                 throw new InvalidInputException(
-                        "'" + subject + "' in [roles] does not map a name or subject to "
+                        "the role of '" + subject + "' in [roles] must be "
                                 + Phrases.or(List.of(AccessRole.values())),
                         form);
             }
@@ -219,7 +219,7 @@ public final class ConfigFile {
         String expected = switch (Objects.requireNonNullElse(setting.parameter(), "")) {
             case "" -> "true or false";
             case "NUMBER" -> "an integer";
-            default -> setting.isList() ? "a list of strings" : "one string in quotes";
+            default -> setting.isList() ? "a list of strings" : "a quoted string";
         };
         throw new InvalidInputException(
                 setting.key() + " must be " + expected + ", but the line is: " + line,

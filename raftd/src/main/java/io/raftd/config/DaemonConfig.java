@@ -303,7 +303,7 @@ public record DaemonConfig(
         return seeds.addresses().isEmpty()
                 ? Advice.of(
                         data + " is empty",
-                        "--bootstrap ID=HOST:PORT,... (new cluster) or --join HOST:PORT")
+                        "use --bootstrap ID=HOST:PORT,... for a new cluster, or --join HOST:PORT")
                 : null;
     }
 
@@ -371,7 +371,7 @@ public record DaemonConfig(
         InetAddress host = host(listen);
         if (!TlsConfig.isOn(options) && !mayBeOpen(options, listen)) {
             throw ExitException.usage(
-                    listen + " would be unencrypted",
+                    "connections to " + listen + " would be unencrypted",
                     "create certificates with raftctl tls init, and add --tls DIR",
                     "on a trusted network, you can pass --insecure instead");
         }
@@ -448,7 +448,7 @@ public record DaemonConfig(
         }
         if (metrics.https()) {
             throw ExitException.usage(
-                    "--metrics-listen has an address with https://, but that port has no TLS",
+                    "--metrics-listen starts with https://, but the metrics port has no TLS",
                     "--metrics-listen " + metrics);
         }
         InetAddress host = host(Setting.METRICS_LISTEN, metrics);
@@ -493,7 +493,7 @@ public record DaemonConfig(
                 throw new InvalidInputException(
                         part.isEmpty() && !text.isBlank()
                                 ? "'" + text + "' has an empty item"
-                                : "'" + part + "' is not ID=HOST:PORT",
+                                : "'" + part + "' is not of the form ID=HOST:PORT",
                         "a list such as n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001");
             }
             String node = NodeId.parse(part.substring(0, equals));
@@ -527,7 +527,8 @@ public record DaemonConfig(
             if (heartbeat.isZero() || heartbeat.compareTo(most) > 0) {
                 throw new InvalidInputException(
                         "'" + text + "' is out of range",
-                        "use 1ms to " + most.toMillis() + "ms, a third of the election timeout");
+                        "use a value from 1ms to " + most.toMillis()
+                                + "ms (a third of the election timeout)");
             }
             return heartbeat;
         });

@@ -57,7 +57,7 @@ public final class ExitException extends RuntimeException {
         return new ExitException(
                 ExitCode.REMOVED,
                 config.id() + " was removed from the cluster",
-                "to add it again, empty " + config.data() + " and start it with --join",
+                "to add it again, empty " + config.data() + " and start the node with --join",
                 "raftctl member add " + config.id() + " " + config.address(true));
     }
 
@@ -90,7 +90,7 @@ public final class ExitException extends RuntimeException {
     public static ExitException incomplete(String loss) {
         return new ExitException(
                 ExitCode.CORRUPT,
-                "stopped without a complete data directory: " + loss,
+                "stopped with an incomplete data directory: " + loss,
                 "before you stop another node, run: raftctl doctor");
     }
 }

@@ -36,7 +36,7 @@ final class FileNames {
             throw new InvalidInputException(
                     text.isEmpty()
                             ? "the path is empty"
-                            : "'-' (stdin or stdout) cannot be used as this path",
+                            : "this setting needs a path, not '-' (stdin or stdout)",
                     TypedPath.FULL_PATH);
         }
         String whole = text.startsWith("/") ? text : System.getProperty("user.dir") + "/" + text;
@@ -71,7 +71,8 @@ final class FileNames {
         boolean first = path.startsWith(name);
         if (!TypedText.strip(name).equals(name) || !TerminalText.escape(name).equals(name)) {
             throw new InvalidInputException(
-                    quoted + " has a stray space or an invisible character", "remove it");
+                    quoted + " has a stray space or an invisible character",
+                    "remove it from the path");
         }
         if (first && path.matches("[A-Za-z]+:[/\\\\].*")) {
             throw new InvalidInputException(
@@ -90,7 +91,7 @@ final class FileNames {
         if (!holdsData(data) && holdsData(mistaken)) {
             throw new InvalidInputException(
                     data + " has no data, but " + mistaken
-                            + " does: older releases used that name if the locale was not UTF-8",
+                            + " does: older releases garbled the path in a non-UTF-8 locale",
                     "move the old directory to " + data + ", or rename it if it belongs to another"
                             + " node");
         }
@@ -115,9 +116,10 @@ final class FileNames {
         for (Path other : others) {
             if (holdsData(other) && !holdsData(data)) {
                 throw new InvalidInputException(
-                        "'" + typed + "' is relative to this file, and " + data
-                                + " contains no data, while " + other + " does",
-                        "write data = \"" + other + "\", or for a new node \"" + data + "\"");
+                        "'" + typed + "' is relative to this file, so it means " + data
+                                + ", which contains no data, while " + other + " does",
+                        "write data = \"" + other + "\" to use the existing data, or data = \""
+                                + data + "\" for a new node");
             }
         }
         return data;

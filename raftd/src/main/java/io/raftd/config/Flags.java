@@ -45,9 +45,9 @@ public final class Flags {
               done
               raftctl wait healthy
 
-            To add a node later, use --join instead of --bootstrap. To listen for other
-            machines, add --tls or --insecure. Without a command, the node runs in the
-            foreground.
+            To add a node later, use --join instead of --bootstrap. To accept connections
+            from other machines, add --tls or --insecure. Without a command such as start,
+            the node runs in the foreground.
 
             A node stores its settings and its Java options. To start it again, pass
             only --data, and any options that should change.
@@ -70,10 +70,10 @@ public final class Flags {
         /** The command line has no verb. */
         RUN("Run one node of a Raft cluster."),
         START("Start the node in the background, unless it is already running."),
-        STOP("Stop the node of a data directory, and wait until it has exited."),
-        RESTART("Check the options, stop the node if it is running, and restart it with them."),
-        STATUS("Report whether the node of a data directory is running: exit code 0, or 3 if not."),
-        RELOAD("Make the node of a data directory reread its configuration and TLS files."),
+        STOP("Stop the node that uses a data directory, and wait until it has exited."),
+        RESTART("Check the options, stop the node if it is running, and start it again."),
+        STATUS("Report whether the node is running. Exit with code 0 if it is, or 3 if not."),
+        RELOAD("Make a running node reread its configuration and TLS files."),
         CHECK("Check the configuration, directory, port, clock and disk.");
 
         private final String description;
@@ -191,8 +191,8 @@ public final class Flags {
                         .type(String.class)
                         .description("Read settings from a TOML file. "
                                 + "If FILE is '-', it is read from stdin. The file's"
-                                + " keys are the names of these options, and its paths are"
-                                + " relative to its directory. Options and "
+                                + " keys are the names of these options. Relative paths start at"
+                                + " the file's directory. Command-line options and "
                                 + SettingValues.LOG_LEVEL_VARIABLE + " override the file.")
                         .build())
                 .addOption(OptionSpec.builder(DETACH)

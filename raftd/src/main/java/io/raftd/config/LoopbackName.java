@@ -28,7 +28,7 @@ final class LoopbackName {
                 .findFirst()
                 .map(peer -> Advice.of(
                         "--listen " + listen + " is the loopback address " + bound.getHostAddress()
-                                + " on this host, which " + peer + " cannot reach",
+                                + " on this host, so " + peer + " cannot reach this node",
                         "correct " + listen.host() + " in /etc/hosts, or use --listen 0.0.0.0:"
                                 + listen.port() + " --advertise " + listen))
                 .orElse(null);

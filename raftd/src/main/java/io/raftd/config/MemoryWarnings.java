@@ -48,7 +48,7 @@ public final class MemoryWarnings {
                     "the heap of " + node + ", " + Phrases.size(heap)
                             + ", does not fit within its memory limit of "
                             + Phrases.size(containerLimit),
-                    "raise the limit of its container, or lower -Xmx in RAFTD_JAVA_OPTS"));
+                    "raise the container's memory limit, or lower -Xmx in RAFTD_JAVA_OPTS"));
         }
         return warnings;
     }

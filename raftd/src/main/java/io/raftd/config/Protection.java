@@ -116,10 +116,10 @@ public record Protection(Map<String, String> entries) {
     /** Explains the result of {@link #missingIn}. */
     public static Advice notInEffect(String node, List<String> missing, Path data) {
         return Advice.of(
-                node + " still runs without the new setting of " + Phrases.and(missing),
+                node + " still runs without the new setting for " + Phrases.and(missing),
                 List.of("deny", "roles").containsAll(missing)
                         ? "raftd reload --data " + ShellWord.of(data)
-                        : "run raftd restart with the new settings, or restart its service");
+                        : "run raftd restart with the new settings, or restart the service");
     }
 
     /** A file may have been named through different links. */

@@ -85,7 +85,7 @@ public enum Setting {
             null,
             "Make raftctl on this machine use the ca.crt, tls.crt and tls.key in DIR,"
                     + " for example for backups and health checks. Set it if the node's own"
-                    + " certificate is only for servers."),
+                    + " certificate cannot be used as a client certificate."),
     TLS_MIN_VERSION(
             "VERSION",
             "1.2",
@@ -144,7 +144,7 @@ public enum Setting {
     ZONE(
             "NAME",
             null,
-            "The failure domain of this node, such as its rack or data centre. raftctl then says"
+            "The failure domain of this node, such as its rack or data centre. raftctl then reports"
                     + " whether the cluster survives the loss of each zone. The node reloads this"
                     + " setting on SIGHUP."),
     SLOW_WRITE(
@@ -177,9 +177,9 @@ public enum Setting {
             null,
             "1MiB",
             "1024GiB",
-            "The size limit of the files that --keep-log keeps. The default is four snapshots plus"
-                    + " 8GiB, or less on a small disk. When the disk runs low on space, the node"
-                    + " deletes these files first."),
+            "The size limit of the files that --keep-log keeps. The default is the size of four"
+                    + " snapshots plus 8GiB, or less on a small disk. When the disk runs low on"
+                    + " space, the node deletes these files first."),
     MAX_REQUEST("SIZE", "1536KiB", "1KiB", "7MiB", "The size limit for a key plus its value."),
     MAX_TXN_OPS(
             "COUNT",
@@ -205,25 +205,25 @@ public enum Setting {
             "How long to keep changes for watches and for reads at an old revision, if there is"
                     + " enough space. The history may use a quarter of the spare disk space, up to"
                     + " 8 GiB. The leader's value applies to the whole cluster."),
-    ETCD(null, "true", "Serve etcd's v3 API on the node's port. The value false turns it off."),
+    ETCD(null, "true", "Serve etcd's v3 API on the node's port. Set it to false to turn this off."),
     METRICS_LISTEN(
             "HOST:PORT",
             null,
-            "Serve /metrics, /livez and /readyz at this address, over plain HTTP. This"
-                    + " address may be reachable from other machines even without --insecure,"
+            "Serve /metrics, /livez and /readyz at this address, over plain HTTP. A non-loopback"
+                    + " address is allowed even without --insecure,"
                     + " because the responses contain no keys or values."),
     LOG_LEVEL(
             "LEVEL",
             "info",
             "One of error, warn, info, debug or trace. The node reloads this"
                     + " setting on SIGHUP."),
-    LOG_FORMAT("FORMAT", "text", "The format of the messages: text or json."),
+    LOG_FORMAT("FORMAT", "text", "The format of the log messages: text or json."),
     LOG_FILE(
             "FILE",
             null,
-            "Append the messages to this file instead of stderr. At 8MiB, the node"
-                    + " renames it to FILE.old and starts a new one. In the background, the"
-                    + " default is raftd.log in the data directory."),
+            "Append log messages to this file instead of stderr. At 8MiB, the node"
+                    + " renames it to FILE.old and starts a new one. For a node that runs in the"
+                    + " background, the default is raftd.log in the data directory."),
     ENDPOINTS_FILE(
             "FILE",
             null,

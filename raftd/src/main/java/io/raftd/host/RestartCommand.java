@@ -60,7 +60,7 @@ public record RestartCommand(
             throw new ExitException(
                     ExitCode.FOREIGN,
                     holder.data() + " belongs to node " + state.id() + ", not " + config.id(),
-                    "--id " + state.id() + ", or another --data");
+                    "pass --id " + state.id() + ", or set --data to another directory");
         }
         if (!sameData) {
             throw new ExitException(

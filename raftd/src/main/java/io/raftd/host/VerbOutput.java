@@ -89,7 +89,7 @@ public final class VerbOutput {
         if (!json && node.needsRestart != null && !node.needsRestart.isEmpty()) {
             Advice advice = Advice.of(
                     "the node needs a restart for " + Phrases.and(node.needsRestart),
-                    "run raftd restart with the new settings, or restart its service");
+                    "run raftd restart with the new settings, or restart the service");
             System.err.println("raftd: warning: " + advice.text());
         }
     }

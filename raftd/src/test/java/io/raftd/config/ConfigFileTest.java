@@ -136,10 +136,10 @@ class ConfigFileTest {
             electionTimeout = "2s"   | no setting 'electionTimeout'   | election-timeout
             election.timeout = "2s"  | no setting 'election.timeout'  | election-timeout
             name = "n1"              | no setting 'name'              | id
-            id = 0x10                | must be one string             | id = "NAME"
-            id = true                | must be one string             | id = "NAME"
-            data = 5                 | must be one string             | data = "DIR"
-            data = ["/a", "/b"]      | must be one string             | data = "DIR"
+            id = 0x10                | must be a quoted string        | id = "NAME"
+            id = true                | must be a quoted string        | id = "NAME"
+            data = 5                 | must be a quoted string        | data = "DIR"
+            data = ["/a", "/b"]      | must be a quoted string        | data = "DIR"
             snapshot-entries = 1e6   | must be an integer             | snapshot-entries = 1000000
             snapshot-entries = 010   | the number 010 starts with 0   | snapshot-entries = 1000000
             data = \"""/a\\ b\"""     | has a backslash                | data = "DIR"

@@ -201,7 +201,7 @@ class DaemonConfigTest {
         file("id = \"n1\"\n[log]\nlevel = \"info\"\n");
         assertThat(refusal(file)).contains("raftd.toml:2: unknown table [");
         file("id = 1.5\n");
-        assertThat(refusal(file)).contains("raftd.toml:1: id must be one string");
+        assertThat(refusal(file)).contains("raftd.toml:1: id must be a quoted string");
         file("id = \"n1\"\nlisten = \"127.0.0.1:7001\"\ndata = \"/d\"\nmax-request = \"huge\"\n");
         assertThat(refusal(file)).contains("raftd.toml:4: max-request: 'huge' is not a size");
         assertThat(refusal("--config /no/such.toml")).contains("No such file");
@@ -228,7 +228,7 @@ class DaemonConfigTest {
                 "--election-timeout 10ms | from 20ms to 10m",
                 "--election-timeout 11m | from 20ms to 10m",
                 "--heartbeat 0ms | --heartbeat: '0ms' is out of range",
-                "--heartbeat 400ms | 1ms to 333ms, a third of the election timeout",
+                "--heartbeat 400ms | 1ms to 333ms (a third of the election timeout)",
                 "--segment-size 1KiB | out of range; next: use a value from 64KiB to 1GiB",
                 "--segment-size 2GiB | is out of range",
                 "--segment-size 64XB | is not a size",
@@ -240,7 +240,7 @@ class DaemonConfigTest {
                 "--advertise [fe80::1%eth0]:1 | refers to a local interface",
                 "--advertise 0.0.0.0:7001 | --advertise 0.0.0.0:7001 is a wildcard address",
                 "--bootstrap n2=h:2 | --bootstrap does not list this node, n1",
-                "--bootstrap n1 | 'n1' is not ID=HOST:PORT",
+                "--bootstrap n1 | 'n1' is not of the form ID=HOST:PORT",
                 "--bootstrap n1=h:1,n1=h:2 | n1 is listed twice",
                 "--bootstrap n1=h:1,n2=h:1 | h:1 is listed twice",
                 "--bootstrap n1=h:1,-x=h:2 | '-x' is not a valid node id",

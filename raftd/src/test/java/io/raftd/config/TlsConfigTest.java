@@ -80,7 +80,7 @@ class TlsConfigTest {
                 "n2|tls='DIR';key='-----BEGIN secret'|expected the path of a PEM file",
                 "n2|insecure=true;join='https://10.0.0.1:7001'|--join has an address with https://",
                 "n2|insecure=true;bootstrap='n2=https://10.0.0.2:7001'|but TLS is off",
-                "n2|tls='DIR';metrics-listen='https://127.0.0.1:9100'|that port has no TLS",
+                "n2|tls='DIR';metrics-listen='https://127.0.0.1:9100'|metrics port has no TLS",
                 "n2|insecure=true;deny=['web']|no effect without TLS",
                 "n2|insecure=true;accept-plain=true|no effect without TLS",
                 "n2|insecure=true;peer-cacert='DIR/ca.crt'|--peer-cacert has no effect without TLS",

@@ -32,7 +32,7 @@ final class InjectedFaultCheck implements Rule {
             findings.add(Finding.of(
                             FindingCode.FAULT_INJECTION,
                             enabled,
-                            "fault injection is enabled: any client can cut nodes off",
+                            "fault injection is enabled: any client can partition the cluster",
                             Step.run("playground", "status"))
                     .advising(List.of(
                             Step.note("This is normal for a playground."),

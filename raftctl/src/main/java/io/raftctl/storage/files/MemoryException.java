@@ -27,7 +27,7 @@ public final class MemoryException extends CodedException {
                 "the replay needs about " + Phrases.size(neededBytes) + " more memory, but "
                         + limit.owner() + " has only " + Phrases.size(limit.freeBytes()) + " of "
                         + Phrases.size(limit.bytes()) + " free",
-                "run this command on another machine, or in a container of its own, with as much"
+                "run this command on another machine or in a separate container that has as much"
                         + " memory as a node");
     }
 }

@@ -98,7 +98,7 @@ public final class PastVerifier {
                             + " is damaged",
                     List.of(file + ": offset " + e.offset() + ": " + e.reason()),
                     newest
-                            ? List.of(Step.of("make the node replace it:")
+                            ? List.of(Step.of("replace it with a new snapshot:")
                                     .command("snapshot", "take", source.node()))
                             : deleteIt());
         } catch (IOException e) {
@@ -121,7 +121,7 @@ public final class PastVerifier {
                 if (chain != null && entry.previousCrc() != chain
                         || before != null && entry.previousCrc() != before.crc()) {
                     throw damagedArchive("entry " + entry.index()
-                            + " does not follow on from the archived file before it");
+                            + " does not match the checksum of the archived file that precedes it");
                 }
                 before = entry;
                 meter.accept(entry.length());
@@ -157,7 +157,8 @@ public final class PastVerifier {
 
     private List<Step> deleteIt() {
         return List.of(
-                Step.of("delete that file from the node's data directory, and check the disk"),
+                Step.of("delete the damaged file from the node's data directory, and check the"
+                        + " disk"),
                 Step.of("then check how far back each node can still recover data:")
                         .command("snapshot", "list"));
     }

@@ -83,7 +83,8 @@ public final class Replay {
             store = reader.load(store);
             point = reader.end().point();
             if (!reader.header().cluster().equals(cluster) || point.index() != base.getIndex()) {
-                throw new DamageException(name + " belongs elsewhere", List.of(), ANOTHER_NODE);
+                throw new DamageException(
+                        name + " has the wrong cluster id or index", List.of(), ANOTHER_NODE);
             }
         } catch (DamagedSnapshotException e) {
             throw new DamageException(
@@ -155,8 +156,8 @@ public final class Replay {
     void apply(Entry entry) {
         if (entry.previousCrc() != (point == null ? Entry.chainSeed(cluster) : point.chain())) {
             throw new DamageException(
-                    "entry " + entry.index() + " of " + source.node()
-                            + " does not match the preceding entry in its log",
+                    "entry " + entry.index() + " in the log of " + source.node()
+                            + " does not match the checksum of the preceding entry",
                     List.of(),
                     ANOTHER_NODE);
         }
@@ -165,7 +166,7 @@ public final class Replay {
             point = after(entry);
         } catch (IllegalArgumentException | IllegalStateException e) {
             throw new DamageException(
-                    "this raftctl cannot replay entry " + entry.index(),
+                    "this version of raftctl cannot replay entry " + entry.index(),
                     List.of(String.valueOf(e.getMessage())),
                     "use a version of raftctl that is at least as new as the nodes");
         }

@@ -89,7 +89,7 @@ public final class RewindableFile implements Closeable {
         return new DirectoryException(
                 ErrorCode.FAILED,
                 "cannot copy " + name + " to " + scratch + ": " + FileProblem.reason(e),
-                "set TMPDIR to a directory with space for a copy");
+                "set TMPDIR to a directory with enough space for a copy of the file");
     }
 
     /** Returns the open file. The caller must not close it. */

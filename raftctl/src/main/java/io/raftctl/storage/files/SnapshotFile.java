@@ -222,7 +222,7 @@ public final class SnapshotFile {
             throw new DamageException(
                     name + " is not a backup, or must be uncompressed first",
                     damaged(name, e).details(),
-                    "if it is encrypted, or compressed with anything but gzip, unpack it first");
+                    "decrypt or decompress the file first; raftctl can decompress only gzip");
         }
     }
 
@@ -352,7 +352,7 @@ public final class SnapshotFile {
         StateSummary summary = state.end();
         long index = reader.header().point().index();
         if (summary.appliedIndex() != index) {
-            throw new IOException("it ends at index " + summary.appliedIndex()
+            throw new IOException("the state ends at index " + summary.appliedIndex()
                     + ", but the header says " + index);
         }
         return summary;

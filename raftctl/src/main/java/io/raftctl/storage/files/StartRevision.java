@@ -61,7 +61,7 @@ public final class StartRevision {
             throw new DirectoryException(
                     ErrorCode.USAGE,
                     "--bump-revision " + bump + " is too large: it would result in revision "
-                            + start + ", beyond 2^53",
+                            + start + ", but revisions must stay below 2^53",
                     "use a smaller number, or omit --bump-revision");
         }
         return start;

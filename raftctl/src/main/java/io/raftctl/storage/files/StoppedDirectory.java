@@ -112,7 +112,7 @@ public final class StoppedDirectory {
                 "cannot use " + directory + ": " + FileProblem.reason(directory, e),
                 e instanceof AccessDeniedException
                         ? "run this command as the user who owns the directory"
-                        : "check the path and its disk");
+                        : "check the path and the disk");
     }
 
     /** An operation on files. */

@@ -61,7 +61,7 @@ public final class KeyCursor<T> {
         if (scan.getRevision() != 0 && scan.getRevision() != revision) {
             throw new Failure(
                             ErrorCode.NOT_FOUND,
-                            "the list is incomplete: cannot read the rest of revision "
+                            "the list is incomplete: cannot read the remaining keys at revision "
                                     + scan.getRevision())
                     .withDetails(
                             List.of("the node no longer has that revision, or has not reached it"))

@@ -49,8 +49,8 @@ public final class PinnedRange {
         } catch (Failure e) {
             throw !begun
                     ? e
-                    : e.withMessage("the " + result + " is incomplete: cannot read the rest of"
-                                    + " revision " + revision)
+                    : e.withMessage("the " + result + " is incomplete: cannot read the remaining"
+                                    + " keys at revision " + revision)
                             .withDetails(List.of(String.valueOf(e.getMessage())));
         }
     }

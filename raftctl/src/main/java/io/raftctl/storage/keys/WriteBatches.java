@@ -84,7 +84,7 @@ public final class WriteBatches<T> {
         if (size > maxPutBytes) {
             throw new Failure(
                             ErrorCode.TOO_LARGE,
-                            "the key " + KeyTally.quote(key) + " and its value are too large: "
+                            "the key " + KeyTally.quote(key) + " and its value take "
                                     + Phrases.size(size) + ", but the nodes accept only "
                                     + Phrases.size(maxPutBytes))
                     .withNext("restart the nodes with a larger --max-request");

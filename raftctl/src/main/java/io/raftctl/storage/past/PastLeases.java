@@ -54,7 +54,7 @@ public final class PastLeases {
         return new Failure(
                         ErrorCode.PARTLY_DONE,
                         "skipped " + keys
-                                + " whose time to live can be determined only by replaying the log")
+                                + " whose TTL can be determined only by replaying the log")
                 .withDetails(List.of("the replay failed: " + cause.getMessage()))
                 .withNext(
                         cause.code() == ErrorCode.DENIED

@@ -127,12 +127,14 @@ public final class PastState {
     public static Failure outOfReach(String moment, String node, ArchiveListed retained) {
         if (retained.getBasesCount() == 0) {
             return new Failure(
-                            ErrorCode.NOT_FOUND, node + " has no snapshot to start the replay from")
+                            ErrorCode.NOT_FOUND,
+                            node + " has no snapshot from which to replay the log")
                     .withNext("save the snapshot from another node");
         }
         SnapshotInfo earliest = retained.getBases(0);
         long index = Math.max(1, earliest.getIndex());
-        return new Failure(ErrorCode.NOT_FOUND, moment + " is no longer available")
+        return new Failure(
+                        ErrorCode.NOT_FOUND, "the state at " + moment + " is no longer available")
                 .withDetails(List.of(node + " can recover data back to index " + index + " ("
                         + Text.clock(earliest.getWallTimeMs(), System.currentTimeMillis()) + ")"))
                 .withNext(

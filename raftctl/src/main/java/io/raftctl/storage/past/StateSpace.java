@@ -43,7 +43,7 @@ public record StateSpace(Status node) {
         if (mayRefuse() && lacks(growth)) {
             throw new Failure(
                             ErrorCode.STATE_FULL,
-                            "the result does not fit: the state would need about "
+                            "the keys do not fit: the cluster's state would grow to about "
                                     + Phrases.size(node.getStateSize() + growth)
                                     + ", but its limit is " + Phrases.size(node.getStateLimit()))
                     .unchanged()
@@ -74,7 +74,7 @@ public record StateSpace(Status node) {
     /** Gives a dry run's verdict on a growth that lies between two numbers of bytes. */
     public void report(Globals globals, long least, long most) {
         check(least);
-        String limit = "the state's limit of " + Phrases.size(node.getStateLimit());
+        String limit = "the state size limit of " + Phrases.size(node.getStateLimit());
         if (lacks(most)) {
             globals.warn("warning: the result may exceed " + limit);
         } else if (isKnown() && !globals.format().isJson()) {

@@ -204,7 +204,8 @@ public final class RemoteSnapshots {
                                 ErrorCode.CORRUPT,
                                 node + " sent data that does not match its snapshot")
                         .withDetails(List.of("received " + part.bytes.length + " bytes at offset "
-                                + offset + " of " + snapshot.getBytes()))
+                                + offset + "; the snapshot has " + snapshot.getBytes()
+                                + " bytes"))
                         .withNext(ANOTHER_NODE);
             }
             if (part.bytes.length > 0 || isFinished(part.snapshot)) {

@@ -144,7 +144,8 @@ public final class RunningLog implements ArchiveSource {
         } catch (Failure e) {
             throw e.code() == ErrorCode.CORRUPT
                     ? e.withNext(Step.of("keep " + node
-                                    + " running, so that it can repair the damage from memory:")
+                                    + " running, so that it can repair the damage from memory,"
+                                    + " and run")
                             .command("doctor"))
                     : e;
         }

@@ -138,7 +138,7 @@ class SnapshotDiffCommandTest {
         assertThat(result.out()).isEmpty();
         assertThat(result.err())
                 .contains(
-                        "the output is incomplete: cannot read the rest of revision 40",
+                        "the output is incomplete: cannot read the remaining keys at revision 40",
                         "snapshot save FILE");
     }
 }

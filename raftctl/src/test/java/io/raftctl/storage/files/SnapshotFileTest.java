@@ -110,7 +110,7 @@ class SnapshotFileTest {
                 .isInstanceOfSatisfying(
                         DamageException.class,
                         e -> assertThat(e.details().get(0))
-                                .contains("it ends at index 5, but the header says 9"));
+                                .contains("the state ends at index 5, but the header says 9"));
     }
 
     @Test
