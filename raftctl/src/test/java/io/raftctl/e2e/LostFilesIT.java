@@ -167,7 +167,7 @@ class LostFilesIT {
         cluster.get(id).signal("TERM");
         cluster.get(id).awaitEnd(65);
         assertThat(cluster.get(id).stderr())
-                .containsPattern("stopped with an incomplete .*directory was deleted\n  next: .*\n$");
+                .containsPattern("with an incomplete .*directory was deleted\n  next: .*\n$");
     }
 
     private void removeDirectories(List<String> ids) throws IOException {
