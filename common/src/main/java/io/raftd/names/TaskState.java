@@ -24,7 +24,7 @@ public enum TaskState implements Named {
     public String describe(AutopilotAction action, String node, String reason) {
         String verb = switch (this) {
             case ACTING -> "is about to ";
-            case WAITING, HELD_BACK -> "waits to ";
+            case WAITING, HELD_BACK -> "is waiting to ";
             case BLOCKED -> "does not ";
         };
         return verb + action.planned(node) + ": " + reason;

@@ -58,7 +58,7 @@ class CopyIT {
                 .untilAsserted(() ->
                         assertThat(endpoints).content().contains("[\"" + copy.address() + "\"]"));
         assertThat(Subprocess.of("curl", "-s", "http://" + metrics + "/readyz").succeed())
-                .contains("this node is a copy");
+                .contains("this node is running on a copied data directory");
         assertThat(staging.ctl("kv", "put", "a", "stray").exit())
                 .isEqualTo(ErrorCode.MISMATCH.exit());
 

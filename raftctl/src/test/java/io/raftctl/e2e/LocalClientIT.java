@@ -74,7 +74,7 @@ class LocalClientIT {
         assertCheck("", 0, "warning: raftctl on this machine", "not valid for a TLS client");
         assertCheck(BACKUP, 2, "next: add --local-tls DIR");
         assertCheck(LOCAL, 0, "will use the certificate in " + dir + "/local");
-        assertCheck(LOCAL + BACKUP, 2, "may not read all keys");
+        assertCheck(LOCAL + BACKUP, 2, "not allowed to read all keys");
         assertCheck(LOCAL + READER + BACKUP, 0, "ok: certificate in");
         assertCheck(LOCAL + "deny = ['tls']", 2, "deny list");
         assertCheck("local-tls = 'DIR/none'", 2, "No such file");

@@ -26,6 +26,6 @@ class WipedFounderIT {
         assertThat(founder.process().out()).contains("state=waiting cluster=none");
         assertThat(cluster.ctl("-e", founder.address(), "kv", "put", "a", "1", "--timeout", "1s")
                         .err())
-                .contains("this data directory is not a member");
+                .contains("node's data directory does not belong");
     }
 }

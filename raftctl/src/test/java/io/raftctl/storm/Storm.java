@@ -57,7 +57,7 @@ record Storm(List<Endpoint> nodes, Random random, Map<String, Integer> outcomes)
     private static final Pattern LIMIT = Pattern.compile(
             "too many (requests|watches): .+ of .+ are in use|too many (forwarded )?writes"
                     + "|too many answers|waited too long in the queue|state is (full|near)"
-                    + "|disk of the leader|still applying its log|being handed over"
+                    + "|leader's disk|still applying its log|leadership transfer is"
                     + "|memory for open reads|transactions over many keys");
 
     /** The other errors that name a limit, or that a paused node explains. */

@@ -53,7 +53,8 @@ public final class MetricsServer implements AutoCloseable {
             if (!MonitoringPages.paths().contains(path)) {
                 send(
                         exchange,
-                        Page.line(404, Advice.join("not found", "/metrics, /livez or /readyz")));
+                        Page.line(
+                                404, Advice.join("not found", "GET /metrics, /livez or /readyz")));
             } else if (!Set.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
                 exchange.getResponseHeaders().set("Allow", "GET, HEAD");
                 send(exchange, Page.line(405, Advice.join("method not allowed", "GET " + path)));

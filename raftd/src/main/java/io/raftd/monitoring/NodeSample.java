@@ -30,7 +30,8 @@ public record NodeSample(
     @Nullable
     String notReady() {
         if (refusesClients) {
-            return "this node is a copy, or another cluster counts it as a member";
+            return "this node is running on a copied data directory, or another cluster counts it"
+                    + " as a member";
         }
         if (status.getAlarmsList().contains(AlarmCode.DIRECTORY_LOST.word())) {
             return "the data directory is lost";
@@ -45,7 +46,7 @@ public record NodeSample(
             return "writes are stalled: too few voters are storing new entries to form a quorum";
         }
         if (status.getStaging()) {
-            return "waiting for the autopilot to make it a voter: " + summary();
+            return "waiting for the autopilot to make this node a voter: " + summary();
         }
         return condition.caughtUp() ? null : "catching up: " + summary();
     }

@@ -51,7 +51,7 @@ final class NotifySocket {
         socket.connect(
                 new DomainSocketAddress(name.startsWith("@") ? '\0' + name.substring(1) : name));
         if (socket.send(buffer, 0, buffer.position()) == 0) {
-            throw new IOException("its queue is full");
+            throw new IOException("the socket's queue is full");
         }
     }
 

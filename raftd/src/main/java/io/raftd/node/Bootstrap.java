@@ -164,7 +164,8 @@ final class Bootstrap {
         String node = self.node();
         hint = Advice.of(
                         m.from().node() + " is in cluster " + cluster
-                                + ", but this data directory is not a member of that cluster",
+                                + ", but this node's data directory does not belong to that"
+                                + " cluster",
                         Step.run("member", "add", node, options.address()))
                 .then(Step.note("if " + node + " lost its disk:")
                         .command("member", "replace", node, node, options.address()));
@@ -272,11 +273,11 @@ final class Bootstrap {
                 && areAllMissed(greetAt)) {
             return Advice.of(
                     "the cluster at " + caller
-                            + " already has members at all --bootstrap addresses, and reports"
-                            + " them missing",
-                    "restart these nodes with --join " + caller,
-                    "to create a new cluster, remove those members from the old one or stop that"
-                            + " cluster, then restart these nodes");
+                            + " already has a member at every --bootstrap address, and reports"
+                            + " those members as missing",
+                    "to rejoin that cluster, restart the --bootstrap nodes with --join " + caller,
+                    "to create a new cluster instead, stop the old cluster or remove those"
+                            + " members from it, then restart the --bootstrap nodes");
         }
         List<String> silent = list.isEmpty() ? transport.silentSeeds() : List.of();
         return silent.isEmpty()
@@ -304,7 +305,7 @@ final class Bootstrap {
         }
         return first.node().equals(self.node())
                 ? list.size() == 1
-                        ? "waiting to hear whether this node belongs to a cluster"
+                        ? "checking whether an existing cluster counts this node as a member"
                         : "waiting for the other nodes to reach each other"
                 : "waiting for " + first + " to form the cluster";
     }

@@ -45,12 +45,13 @@ final class FeatureGate {
                                 + raft.self().node() + " started",
                         "start " + node)
                 : Advice.of(
-                        node + " supports only " + reported.featureLevel(),
-                        "install the newer release of raftd there");
+                        node + " supports only level " + reported.featureLevel(),
+                        "install the newer release of raftd on " + node);
         return new Refusal(
                 Reason.UNSAFE,
                 why.about("this operation requires feature level " + level + ", but "
                                 + why.problem())
-                        .then(Step.note("or remove it:").command("member", "remove", node)));
+                        .then(Step.note("or remove " + node + " from the cluster:")
+                                .command("member", "remove", node)));
     }
 }

@@ -98,14 +98,16 @@ final class FileUpload {
                     }
                 },
                 cause -> problems.accept(
-                        "cannot delete another cluster's file: " + FileProblem.reason(cause)));
+                        "cannot delete a snapshot file that belongs to another cluster: "
+                                + FileProblem.reason(cause)));
     }
 
     /** Answers a request. {@code state} is that of the node as long as it has no cluster. */
     void take(UploadSnapshot request, MemberState state, long now) {
         Snapshot wanted = request.file();
         if (cluster == null && state != MemberState.WAITING) {
-            String problem = node + " is " + state.word() + ", and cannot accept a file now";
+            String problem = node + " cannot accept a snapshot file while its state is '"
+                    + state.word() + "'";
             request.reply().refused(new Refusal(Reason.UNSAFE, problem, Step.run("doctor")));
         } else if (cluster != null && !cluster.equals(request.cluster())) {
             request.reply().refused(FileConfirmations.foreign(request.cluster(), cluster));

@@ -186,7 +186,7 @@ final class JoiningState {
     /** Returns a message for the operator that says what the node is waiting for. */
     Advice hint() {
         if (disk.waitsForSpace()) {
-            return Advice.of("waiting for disk space for its log", "free some space");
+            return Advice.of("waiting for disk space to write the log", "free some disk space");
         }
         Advice status = discovery == null ? null : discovery.status();
         if (damage == null) {

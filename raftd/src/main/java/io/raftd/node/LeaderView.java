@@ -65,8 +65,7 @@ record LeaderView(
         int had = before.canLoseExactly();
         int has = after.canLoseExactly();
         if (has < had) {
-            return " would lower the number of failures that the cluster survives from " + had
-                    + " to " + has;
+            return " would reduce the cluster's failure tolerance from " + had + " to " + has;
         }
         return before.canElect() && !after.canElect()
                 ? " could prevent the voters from electing a new leader"

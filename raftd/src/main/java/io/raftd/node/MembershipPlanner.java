@@ -199,7 +199,7 @@ final class MembershipPlanner {
         List<Member> namesakes = membersNamed(new Name(node, null));
         if (change.inPlace() && namesakes.isEmpty()) {
             return new Refusal(
-                    Reason.NOT_FOUND, "no member '" + node + "' to replace", LIST_MEMBERS);
+                    Reason.NOT_FOUND, "there is no member '" + node + "' to replace", LIST_MEMBERS);
         }
         if (namesakes.isEmpty()) {
             return null;
@@ -209,20 +209,20 @@ final class MembershipPlanner {
             Member waiting = namesakes.get(1);
             return unsafe(
                     waiting.replica() + " is already waiting to replace " + namesake.replica(),
-                    Step.note("if that disk is lost too:")
+                    Step.note("if the disk of " + waiting.replica() + " is lost too:")
                             .command("member", "remove", waiting.replica()));
         }
         if (isLearner(namesake)) {
             return unsafe(
                     node + " is already a learner, with a different disk",
-                    Step.note("if that disk is lost:").command("member", "remove", node),
+                    Step.note("if its old disk is lost:").command("member", "remove", node),
                     Step.note("then add it again"));
         }
         return change.inPlace()
                 ? null
                 : unsafe(
                         node + " is already a voter, with a different disk",
-                        Step.note("if that disk is lost:")
+                        Step.note("if its old disk is lost:")
                                 .command(
                                         "member",
                                         "replace",
@@ -497,7 +497,8 @@ final class MembershipPlanner {
 
     /** Refuses a change that --force would allow, with the consequence {@code ifForced}. */
     private MembershipPlan unhealthy(String problem, String ifForced) {
-        Step first = moved.isEmpty() ? ASK_DOCTOR : Step.of("start the node there first");
+        Step first =
+                moved.isEmpty() ? ASK_DOCTOR : Step.of("first start the node at its new address");
         return new Refused(
                 unsafe(problem, first, Step.of("--force overrides this check" + ifForced)), true);
     }

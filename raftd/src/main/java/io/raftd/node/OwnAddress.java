@@ -56,7 +56,7 @@ final class OwnAddress {
                 Advice.of(
                         id + " has no leader: it is running at " + address
                                 + ", but its cluster has it at " + recorded.address(),
-                        Step.note("if it has moved, and is not a copy:")
+                        Step.note("if " + id + " has moved (and was not cloned):")
                                 .command("member", "update", id, address)));
     }
 }

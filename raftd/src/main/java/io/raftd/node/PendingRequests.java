@@ -138,7 +138,7 @@ final class PendingRequests {
             return noSpace(full);
         }
         if (queue.isDiskBehind()) {
-            return new Refusal(Reason.BUSY, "the disk of the leader cannot keep up");
+            return new Refusal(Reason.BUSY, "the leader's disk cannot keep up with the writes");
         }
         return disk.isFreeingSpace() ? FREEING_SPACE : null;
     }
@@ -153,7 +153,7 @@ final class PendingRequests {
         return othersSuffice
                 ? new Refusal(
                         Reason.NO_SPACE,
-                        "the disk of the leader is full or unusable",
+                        "the leader's disk is full or unusable",
                         Step.run("leader", "transfer"))
                 : new Refusal(
                         Reason.NO_SPACE,
@@ -191,7 +191,7 @@ final class PendingRequests {
         }
         Member member = raft.configuration().member(leader);
         return raft.roleName() == RoleName.LEADER
-                ? new Refusal(Reason.BUSY, "leadership is being handed over", member)
+                ? new Refusal(Reason.BUSY, "a leadership transfer is in progress", member)
                 : new Refusal(Reason.NOT_LEADER, leader.node() + " leads", member);
     }
 
@@ -283,7 +283,8 @@ final class PendingRequests {
                         Reason.UNSAFE,
                         "no other voter is available to take over",
                         Step.run("status"));
-            case IN_PROGRESS -> new Refusal(Reason.BUSY, "leadership is already being handed over");
+            case IN_PROGRESS ->
+                    new Refusal(Reason.BUSY, "a leadership transfer is already in progress");
         };
     }
 

@@ -215,13 +215,13 @@ final class StateLimit {
         if (diskBytes() == limitForGrowth(state, max)) {
             return Advice.of(
                     "the state is full: it uses " + Phrases.sizeOf(state, diskBytes())
-                            + ", which is all that the disk of " + disk.node() + " can hold",
+                            + ", and the disk of " + disk.node() + " cannot hold more",
                     "delete keys, or give " + disk.node() + " more disk space");
         }
         String node = lowest().node();
         return Advice.of(
                 "the state is full: it uses " + Phrases.sizeOf(state, max)
-                        + (node.isEmpty() ? "" : ", which is the limit of " + node),
+                        + (node.isEmpty() ? "" : ", the limit on " + node),
                 "delete keys, or give " + (node.isEmpty() ? "all nodes" : node)
                         + " more heap or a larger --max-state");
     }

@@ -19,8 +19,8 @@ public final class Readers {
     public enum Loss {
         STALLED("the client has not read any data for 60 s"),
         HISTORY_GONE("this node has lost the history that the read needs"),
-        OUTDATED("too much was written while the answer was being read, and the old values"
-                + " exceed the memory for open reads");
+        OUTDATED("the read was cancelled: too many keys changed while it was running, and their"
+                + " old values exceed the memory for open reads");
 
         private final String text;
 

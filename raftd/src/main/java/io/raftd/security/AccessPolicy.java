@@ -104,7 +104,8 @@ public record AccessPolicy(Map<CertificateRule, AccessRole> roles, List<Certific
                                 describe(rule, "[roles]") + " has no effect on "
                                         + Certificates.describe(certificate)
                                         + ", which already contains the role " + stated,
-                                "issue a certificate with another name, and deny this one"));
+                                "to change the role, issue a certificate with another name, and"
+                                        + " add the old one to the deny list"));
             } else if (stated == null && !listed && rule.resembles(certificate)) {
                 warnings.put(rule, nearMiss(rule, "[roles]", certificate));
             }
@@ -121,7 +122,8 @@ public record AccessPolicy(Map<CertificateRule, AccessRole> roles, List<Certific
             CertificateRule rule, String where, X509Certificate certificate) {
         return Advice.join(
                 describe(rule, where) + " does not match " + Certificates.describe(certificate),
-                "to match it, write \"" + Certificates.shortName(certificate) + "\"");
+                "to match this certificate, change the rule to \""
+                        + Certificates.shortName(certificate) + "\"");
     }
 
     private static String describe(CertificateRule rule, String where) {

@@ -48,7 +48,8 @@ public record LocalClient(@Nullable Path directory, boolean savesBackups) {
             Certificates.checkNode(server.chain().getFirst(), null, host);
             return null;
         } catch (TlsException e) {
-            return e.advice().within("raftctl on this machine would refuse the node");
+            return e.advice()
+                    .within("raftctl on this machine would reject the node's certificate");
         }
     }
 
@@ -58,9 +59,9 @@ public record LocalClient(@Nullable Path directory, boolean savesBackups) {
                 && CertificateClaims.of(client).prefix().isEmpty();
         if (savesBackups && !readsAll) {
             throw new TlsException(
-                    Certificates.describe(client) + " may not read all keys",
-                    "a backup needs the role reader without a prefix, which you can assign"
-                            + " under [roles]");
+                    Certificates.describe(client) + " is not allowed to read all keys",
+                    "for backups, use a certificate with the role reader and no key prefix"
+                            + " (you can assign the role under [roles])");
         }
     }
 }

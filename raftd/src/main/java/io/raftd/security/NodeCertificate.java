@@ -133,14 +133,16 @@ public final class NodeCertificate {
         List<String> warnings = new ArrayList<>();
         for (X509Certificate ca : issuedBy(peers, clients)) {
             warnings.add("the clients' CA '" + Certificates.name(ca)
-                    + "' is issued by the peers' CA, so its certificates can act as nodes"
+                    + "' is issued by the peers' CA, so client certificates are accepted as"
+                    + " peer certificates"
                     + (own.isOnlyForClients(ca)
-                            ? " on any node whose --cacert does not list it"
+                            ? " by any node whose --cacert does not list the clients' CA"
                             : ""));
         }
         for (X509Certificate ca : issuedBy(clients, peers)) {
             warnings.add("the peers' CA '" + Certificates.name(ca)
-                    + "' is issued by the clients' CA, so its certificates can act as clients");
+                    + "' is issued by the clients' CA, so peer certificates are accepted as"
+                    + " client certificates");
         }
         warnings.replaceAll(warning -> Advice.join(warning, "use two independent CAs"));
         return warnings;

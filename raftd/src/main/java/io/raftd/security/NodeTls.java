@@ -127,7 +127,7 @@ public final class NodeTls {
         if (caller.certificate() == null) {
             throw new TlsException(
                     "a node needs a certificate, but " + id + " sent none",
-                    "start it with --tls DIR");
+                    "start " + id + " with --tls DIR");
         }
         X509Certificate presented = caller.certificate().x509();
         InUse own = certificate.inUse();
@@ -140,7 +140,8 @@ public final class NodeTls {
                     "upgrade " + id + ", and give it --peer-cacert, --peer-cert and --peer-key");
         }
         if (facts == null) {
-            throw new TlsException("the connection of " + id + " has closed", "let it reconnect");
+            throw new TlsException(
+                    "the connection from " + id + " has closed", "wait for it to reconnect");
         }
         checkMayBeNode(facts.path, facts.role);
         peers.check(presented, isVouchedFor(facts.path, facts.role), id, host, self, members);
@@ -158,13 +159,15 @@ public final class NodeTls {
         X509Certificate leaf = path.certificates().getFirst();
         if (path.certificates().stream().anyMatch(certificate.inUse()::isOnlyForClients)) {
             throw new TlsException(
-                    Certificates.describe(leaf) + " comes from a CA for clients",
-                    Step.note("if it is a node, give it a --peer-cert from the CA for peers"));
+                    Certificates.describe(leaf) + " was issued by a CA for clients only",
+                    Step.note("if it belongs to a node, give that node a --peer-cert issued by the"
+                            + " peers' CA"));
         }
         if (!isVouchedFor(path, role) && policy.lists(leaf)) {
             throw new TlsException(
-                    Certificates.describe(leaf) + " has only the role " + role,
-                    Step.note("if it is a node, map it to admin under [roles] on "
+                    Certificates.describe(leaf) + " has only the role " + role
+                            + ", but a node needs the role admin",
+                    Step.note("if it belongs to a node, assign it that role under [roles] on "
                             + certificate.node()));
         }
     }
@@ -345,7 +348,7 @@ public final class NodeTls {
         warnings.reloaded("");
         if (!changed.equals(policy)) {
             policy = changed;
-            log.info("deny and [roles] reloaded");
+            log.info("reloaded the 'deny' and [roles] settings");
             restartWarnings();
             recheck(_ -> true, Instant.now());
         }

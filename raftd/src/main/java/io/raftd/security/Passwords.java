@@ -66,7 +66,8 @@ public final class Passwords {
         byte[] bytes = password.getBytes(UTF_8);
         if (bytes.length > MAX_BYTES) {
             throw new IllegalArgumentException(
-                    "the password has " + bytes.length + " bytes; the limit is " + MAX_BYTES);
+                    "the password is too long: " + bytes.length + " bytes; the limit is "
+                            + MAX_BYTES);
         }
         queue.add(
                 new LoginQueue.Lane(host, ""),

@@ -56,7 +56,8 @@ public record PeerAdmission(Map<String, String> bootstrap, List<String> join) {
                         Certificates.describe(certificate) + " claims to be " + claimedId
                                 + ", a node that " + self.node() + " does not know",
                         Step.note(
-                                "if it is a node, map it to admin under [roles] on " + self.node()))
+                                "if the certificate belongs to a node, assign it the role admin"
+                                        + " under [roles] on " + self.node()))
                 : Certificates.wrongNode(certificate, claimedId, hosts.getFirst());
     }
 

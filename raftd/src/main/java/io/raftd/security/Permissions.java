@@ -204,7 +204,7 @@ public final class Permissions {
         }
         if (!caller.accounts().isEnabled()) {
             Advice closed = Advice.of(
-                    "the node requires a certificate, because authentication is off",
+                    "user authentication is off, so the node requires a certificate",
                     "run again with an admin's certificate: --tls DIR");
             return new Denial(Rejection.Cause.UNSPECIFIED, action, closed, closed);
         }

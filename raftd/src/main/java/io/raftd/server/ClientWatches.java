@@ -245,8 +245,8 @@ final class ClientWatches implements RequestOrigin.Watching {
             send(ResultEncoder.rejected(
                     ErrorCode.FAILED,
                     Rejection.Cause.SLOW_READER,
-                    "the watch was cancelled, because the history has dropped changes that were"
-                            + " waiting to be read"));
+                    "the watch was cancelled: the client read too slowly, and its unread changes"
+                            + " are no longer in the history"));
         }
 
         void scheduleProgress() {

@@ -289,8 +289,8 @@ public final class RequestDispatcher {
             case REVISION -> new Command.Expect.Revision(wire.getRevision());
             case ABSENT -> new Command.Expect.Absent();
             case EXPECT_NOT_SET ->
-                throw new IllegalArgumentException("a compare-and-set needs a condition: a value, a"
-                        + " revision, or that the key is absent");
+                throw new IllegalArgumentException("a compare-and-set needs a condition: an"
+                        + " expected value, an expected revision, or an absent key");
         };
         return new Command.CompareAndSet(wire.getKey().toByteArray(), expect, body);
     }
@@ -303,7 +303,8 @@ public final class RequestDispatcher {
 
     private void scan(Arrival arrival, Scan scan) {
         if (scan.getLimit() < 0) {
-            throw new IllegalArgumentException("the limit " + scan.getLimit() + " is negative");
+            throw new IllegalArgumentException(
+                    "the scan limit " + scan.getLimit() + " is negative");
         }
         boolean sums =
                 scan.getDetail() == Scan.Detail.BRANCHES || scan.getDetail() == Scan.Detail.TOTAL;

@@ -428,7 +428,7 @@ class JavaClientIT {
             }
             Response last = readUntilError(deaf);
             assertThat(last.getRejection().getCause()).isEqualTo(Rejection.Cause.SLOW_READER);
-            assertThat(last.getMessage()).contains("waiting to be read");
+            assertThat(last.getMessage()).contains("read too slowly");
             readers.forEach(KeyWatch::close);
             await().atMost(SOON).until(() -> status().getWatches() == 0);
         }

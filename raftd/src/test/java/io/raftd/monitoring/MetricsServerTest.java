@@ -124,7 +124,7 @@ class MetricsServerTest {
     void servesNothingElse() throws IOException {
         for (String path : List.of("/", "/metrics/x", "/livezz")) {
             assertThat(ask("GET " + path))
-                    .isEqualTo("404 not found; next: /metrics, /livez or /readyz");
+                    .isEqualTo("404 not found; next: GET /metrics, /livez or /readyz");
         }
         assertThat(ask("POST /livez")).startsWith("405 ");
         assertThat(ask("HEAD /livez?verbose")).isEqualTo("200");

@@ -44,7 +44,7 @@ class FeatureGateTest {
                 .contains("n2 has not reported");
         capabilities.met(N2, new PeerCapabilities(2, 0));
         assertThat(requireNonNull(gate.heldBack(3)).advice().problem())
-                .contains("n2 supports only 2");
+                .contains("n2 supports only level 2");
         capabilities.met(N2, new PeerCapabilities(3, 0));
         assertThat(gate.heldBack(3)).isNull();
     }

@@ -551,7 +551,7 @@ class MembershipPlannerTest {
     void marginThatRestsOnARingOfLinksIsKept() {
         voters("n1", "n2", "n3", "n4", "n5").learners("n6").silent("n3");
         cut.addAll(List.of("n1>n3", "n4>n3", "n2>n5"));
-        unsafe(new Promote(name("n6")), "survives from 1 to 0");
+        unsafe(new Promote(name("n6")), "tolerance from 1 to 0");
     }
 
     @Test

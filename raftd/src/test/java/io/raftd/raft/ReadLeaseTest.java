@@ -376,7 +376,7 @@ class ReadLeaseTest {
         assertThatIllegalArgumentException().isThrownBy(() -> new ReadLease(600_001, 1));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new ReadLease(10, 0))
-                .withMessage("a drift of 0 ppm is outside the valid range 1 to 10000000");
+                .withMessage("a clock drift of 0 ppm is outside the valid range 1 to 10000000");
         assertThatIllegalArgumentException().isThrownBy(() -> new ReadLease(10, 10_000_001));
     }
 

@@ -219,8 +219,8 @@ class NodeTlsTest {
         assertThat(dial(tls, n2).caller.isSuccess()).isTrue();
 
         TlsFiles web = belowRoot("web");
-        assertThatThrownBy(() -> join(tls, web)).hasMessageContaining("from a CA for clients");
-        assertThat(dial(tls, web).caller.cause()).hasMessageContaining("from a CA for clients");
+        assertThatThrownBy(() -> join(tls, web)).hasMessageContaining("by a CA for clients");
+        assertThat(dial(tls, web).caller.cause()).hasMessageContaining("by a CA for clients");
         assertThat(nestedCas(clients, peers))
                 .singleElement()
                 .asString()

@@ -117,7 +117,7 @@ class BootstrapScenarioTest {
         assertThat(founders)
                 .allSatisfy(founder -> assertThat(status(founder).alarms().hint())
                         .asString()
-                        .contains("restart these nodes with --join"));
+                        .contains("--bootstrap nodes with --join"));
     }
 
     @Test

@@ -340,7 +340,8 @@ public final class Autopilot {
                 record(
                         task.node(),
                         task.action(),
-                        task.reason() + "; the leader changed before the change was committed");
+                        task.reason()
+                                + "; leadership was lost before the change was committed");
             }
         }
     }

@@ -148,8 +148,9 @@ public final class Discovery {
     public @Nullable Advice status() {
         if (clusters().size() > 1) {
             return Advice.of(
-                    "the clusters " + Phrases.and(clusters()) + " both answer",
-                    "stop one of them, or list the addresses of only one cluster");
+                    "this node has received answers from different clusters: "
+                            + Phrases.and(clusters()),
+                    "stop the wrong cluster, or give this node the addresses of only one cluster");
         }
         return referrals.values().stream()
                 .filter(r -> !r.status().equals(Advice.NONE))

@@ -195,8 +195,8 @@ record Rules(
                         || applicant.aloneMs() >= SILENCE_MS
                 ? null
                 : task.waiting(
-                        "checking that no other cluster claims " + leader.node() + " for "
-                                + Phrases.duration(SILENCE_MS),
+                        Phrases.duration(SILENCE_MS) + " must pass first, in case "
+                                + leader.node() + " already belongs to another cluster",
                         SILENCE_MS - applicant.aloneMs());
     }
 
@@ -211,7 +211,8 @@ record Rules(
         return rival == null
                 ? null
                 : task.blocked(
-                        "another process answers as " + applicant.id() + ", at " + rival.address());
+                        "another process is running as " + applicant.id() + " at "
+                                + rival.address());
     }
 
     private static @Nullable Task notAlone(Task task, Applicant applicant, String predecessor) {

@@ -112,7 +112,8 @@ public final class Entry {
      */
     public static @Nullable String defect(byte[] b, int offset, int available) {
         if (available < HEADER) {
-            return "record header of " + HEADER + " bytes is truncated after " + available;
+            return "record header of " + HEADER + " bytes is truncated after " + available
+                    + " bytes";
         }
         int length = Binary.getInt(b, offset);
         if (length < HEADER || length > MAX_BYTES) {
@@ -120,7 +121,7 @@ public final class Entry {
                     + MAX_BYTES;
         }
         if (length > available) {
-            return "record of " + length + " bytes is truncated after " + available;
+            return "record of " + length + " bytes is truncated after " + available + " bytes";
         }
         int stored = Binary.getInt(b, offset + 4);
         int actual = crc(b, offset, length);

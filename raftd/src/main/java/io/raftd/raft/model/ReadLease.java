@@ -29,7 +29,7 @@ public record ReadLease(long durationMs, long maxDriftPpm) {
                     + " ms is outside the valid range " + MIN_MS + " ms to " + MAX_MS + " ms");
         }
         if (maxDriftPpm < 1 || maxDriftPpm > MAX_DRIFT_PPM) {
-            throw new IllegalArgumentException("a drift of " + maxDriftPpm
+            throw new IllegalArgumentException("a clock drift of " + maxDriftPpm
                     + " ppm is outside the valid range 1 to " + MAX_DRIFT_PPM);
         }
     }

@@ -133,7 +133,7 @@ class RivalsTest {
         for (int i = 0; i < 6 * SILENCE_TICKS; i++) {
             Task task = requireNonNull(tick(node, condition, sign));
             assertThat(task.state()).isEqualTo(TaskState.BLOCKED);
-            assertThat(task.reason()).isEqualTo("another process answers as n3, at c:1");
+            assertThat(task.reason()).isEqualTo("another process is running as n3 at c:1");
         }
         for (int i = 1; i < SILENCE_TICKS; i++) {
             assertThat(requireNonNull(tick(node, condition, null)).change()).isNull();
