@@ -49,14 +49,14 @@ class DetachIT extends ScriptedNode {
     @Test
     void failsAsTheNodeDoes() throws IOException {
         assertFailsDetached(node + " --bogus", 2, "no option '--bogus'");
-        assertFailsDetached(node + " -d", 2, "next: raftd start");
+        assertFailsDetached(node + " -d", 2, "use raftd start");
         assertFailsDetached("echo detach=true | " + node + " --config -", 2, "on the command line");
         assertFailsDetached("RAFTD_JAVA_OPTS=-Xbogus " + node, 1, "Unrecognized option: -Xbogus");
         assertFailsDetached("RAFTD_JAVA_OPTS=-Xmx1k " + node, 1, "Too small maximum heap");
         assertFailsDetached(
                 node + " --log-file none/log", 2, "there is no directory " + dir + "/none");
         assertFailsDetached(
-                node + " --log-file n1/identity", 2, "could collide with the node's data");
+                node + " --log-file n1/identity", 2, "could overwrite the node's data");
         assertFailsDetached(node + " --log-file tmp", 2, "Is a directory");
         assertFailsDetached("ln -s none/log link; " + node + " --log-file link", 2, "No such file");
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

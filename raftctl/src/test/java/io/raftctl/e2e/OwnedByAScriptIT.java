@@ -63,7 +63,7 @@ class OwnedByAScriptIT extends ScriptedNode {
 
         succeed("printf 'history = \"2h\"\\nzone = \"a\"\\n' >a.toml");
         assertThat(answer("raftd status --data n1")).isEqualTo("0 false ready [history]");
-        assertThat(succeed(start + file).err()).contains("needs a restart for history");
+        assertThat(succeed(start + file).err()).contains("apply the changes to history");
         assertThat(answer("raftd reload --data n1")).isEqualTo("0 true ready [history]");
         assertThat(answer(start + file + " --etcd=false"))
                 .startsWith("64 false ready [history,etcd");

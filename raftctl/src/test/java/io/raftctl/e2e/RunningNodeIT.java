@@ -166,7 +166,7 @@ class RunningNodeIT extends ScriptedNode {
         succeed("sed -i '/^data/s,n1,other/n2,' a.toml; " + STOP);
 
         assertThat(nodes()).containsExactly(other);
-        assertFails(STOP, 64, "is for n1, but n2 is running on");
+        assertFails(STOP, 64, "specify node n1, but the node running on");
     }
 
     @Test

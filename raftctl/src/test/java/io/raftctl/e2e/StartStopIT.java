@@ -264,7 +264,7 @@ class StartStopIT extends ScriptedNode {
         succeed("mkfifo pipe; printf '#\\n#\\n' >notes");
         assertFails(start + " --ready-file notes", 2, "would be overwritten");
         assertFails(start + " --config notes --endpoints-file notes", 2, "also used for --config");
-        assertFails(start + " --ready-file n1/lock", 2, "collide with the node's data");
+        assertFails(start + " --ready-file n1/lock", 2, "overwrite the node's data");
         assertFails(
                 "echo secret >key; ln -s key link; " + start + " --endpoints-file link",
                 2,

@@ -101,7 +101,7 @@ class StoredSettingsIT extends ScriptedNode {
         succeed(start.replace("--bootstrap n1=" + address, "--config n1.toml"));
         assertThat(succeed("raftd restart --data n1").err()).contains(dir + "/n1.toml");
         assertThat(succeed("raftctl member settings n1").out()).containsPattern("join-only .*true");
-        assertFails(SHORT + " --bootstrap n1=" + address, 2, "never create a cluster");
+        assertFails(SHORT + " --bootstrap n1=" + address, 2, "not create a cluster");
 
         succeed(STOP + "; rm -r n1/*");
         assertFails(SHORT, 2, "--join HOST:PORT");
@@ -188,7 +188,7 @@ class StoredSettingsIT extends ScriptedNode {
 
         succeed(STOP + "; echo 'deny = [\"thief\"]' >n1.toml");
         succeed(start + " --tls pki/n1 --config n1.toml && " + STOP + older);
-        assertFails(SHORT, 2, "did not store the node's deny");
+        assertFails(SHORT, 2, "did not store these settings of the node: deny");
 
         // The raftctl of 2.0.0 leaves only its process id.
         assertFails("echo 1 >n1/.raftd; " + SHORT, 2, "has no stored settings");

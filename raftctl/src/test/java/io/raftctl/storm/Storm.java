@@ -64,7 +64,7 @@ record Storm(List<Endpoint> nodes, Random random, Map<String, Integer> outcomes)
     private static final List<String> EXPECTED = List.of(
             "too many answers",
             "memory for open reads",
-            "while half of the memory for requests is in use",
+            "while the node is short of memory for requests",
             "compacted",
             "timed out",
             "no leader",

@@ -106,7 +106,7 @@ public record TlsConfig(
                         NEED_TLS.stream().filter(options::has))
                 .map(setting -> setting.flag() + " has")
                 .findFirst()
-                .orElse(options.policy().isEmpty() ? null : "deny and [roles] have");
+                .orElse(options.policy().isEmpty() ? null : "the settings deny and [roles] have");
         if (useless != null) {
             throw ExitException.usage(useless + " no effect without TLS", "add --tls DIR");
         }

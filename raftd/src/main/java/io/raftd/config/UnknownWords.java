@@ -78,7 +78,7 @@ final class UnknownWords {
     private static List<String> advice(String word, String data) {
         return switch (word) {
             case "-d", "--daemon", "--daemonize", "--background" ->
-                List.of("raftd start, with the same options");
+                List.of("to run in the background, use raftd start with the same options");
             case "agent", "server", "run" ->
                 List.of(
                         "raftd start --id ID --listen HOST:PORT --data DIR, with --bootstrap or"
@@ -90,7 +90,7 @@ final class UnknownWords {
                         "for a service: journalctl -u raftd",
                         "for the Raft log: raftctl log show");
             case "config", "--verify", "--dry-run", "-t" ->
-                List.of("raftd check, with the node's options");
+                List.of("to check the configuration, run raftd check with the node's options");
             case "--force-new-cluster" -> List.of("raftctl help recover");
             case "--dev", "-dev" -> List.of("raftctl playground");
             default -> List.of();

@@ -42,8 +42,9 @@ final class EtcdErrors {
     static final RpcStatus NO_LEADER = error(RpcCode.UNAVAILABLE, "no leader");
     static final RpcStatus REVISION_GONE = new RpcStatus(
             RpcCode.UNAVAILABLE,
-            "raftd: the revision being read is no longer available: this node has installed a"
-                    + " snapshot, or the old values exceed the memory for open reads");
+            "raftd: the revision being read is no longer available: either this node has"
+                    + " installed a snapshot, or the values overwritten during the read no longer"
+                    + " fit in the memory for open reads");
     /**
      * Ends a stream that has lost a right. Clients then log in and create their watches again, and
      * only those are refused that a node which has caught up refuses.
@@ -54,8 +55,9 @@ final class EtcdErrors {
     static final RpcStatus OUTCOME_LOST = new RpcStatus(
             RpcCode.UNKNOWN,
             Advice.join(
-                    "raftd: the transaction ran, but the leader had no memory for its results",
-                    "read the keys to see what it changed"));
+                    "raftd: the transaction ran, but the leader did not have enough memory to"
+                            + " return its results",
+                    "read the keys to see what the transaction changed"));
 
     private EtcdErrors() {}
 

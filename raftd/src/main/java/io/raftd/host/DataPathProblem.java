@@ -42,7 +42,7 @@ public final class DataPathProblem {
         String permission = "no permission to write in " + place + ": ";
         if (owner.equals(user)) {
             return Advice.of(
-                    permission + "its mode denies access to its owner " + user,
+                    permission + "its permissions deny access even to its owner, " + user,
                     "chmod -R u+rwX " + place);
         }
         String why = permission + "it belongs to " + owner + ", but raftd runs as " + user;
@@ -58,10 +58,11 @@ public final class DataPathProblem {
     public static String readable(Path data, Path file) {
         Account user = Account.owning(THIS_PROCESS);
         Account owner = Account.owning(file);
-        String problem = "other users can read " + file + ", and raftd cannot change that: ";
+        String problem =
+                "other users can read " + file + ", and raftd cannot restrict access to it: ";
         return owner.equals(user)
                 ? Advice.join(
-                        problem + "its file system does not support file permissions",
+                        problem + "the file system does not support file permissions",
                         "mount the file system so that only " + user + " can read it")
                 : Advice.join(
                         problem + "it belongs to " + owner + ", but raftd runs as " + user,

@@ -52,8 +52,10 @@ record DirectoryHolder(
             if (owner.isPresent() && isCopy(file, owner.get())) {
                 throw new ExitException(
                         ExitCode.IN_USE,
-                        data + " shares hard-linked files with the directory of " + owner.get(),
-                        "set --data to that directory, or to a copy without hard links");
+                        data + " shares hard-linked files with the data directory of "
+                                + owner.get(),
+                        "set --data to that process's directory, or copy the directory without"
+                                + " hard links");
             }
             RunState state = owner.isEmpty() ? null : stateOf(owner.get(), content);
             return new DirectoryHolder(data, file, false, owner.orElse(null), state);

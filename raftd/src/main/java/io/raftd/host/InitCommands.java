@@ -176,7 +176,9 @@ public final class InitCommands {
             }
             if (before == null) {
                 return new Outcome(
-                        0, "sent SIGHUP to " + process + "; its messages show the result" + remark);
+                        0,
+                        "sent SIGHUP to " + process + "; check the node's messages for the result"
+                                + remark);
             }
             Polling polling = new Polling(invocation.timeout());
             do {
@@ -189,9 +191,9 @@ public final class InitCommands {
                 }
             } while (!process.isGone() && polling.pause());
         }
-        String problem = process.isGone() ? " has ended" : " did not reload in time";
+        String problem = process.isGone() ? " exited during the reload" : " did not reload in time";
         return new Outcome(
-                RELOAD_FAILED, Advice.of(process + problem, "read its messages").text());
+                RELOAD_FAILED, Advice.of(process + problem, "check the node's messages").text());
     }
 
     private static RunState.@Nullable Reload lastReload(FileChannel lock) throws IOException {
@@ -206,7 +208,7 @@ public final class InitCommands {
         if (process == null) {
             return data
                     + " is locked by a process that is not visible from here\n  next: run this"
-                    + " command in the node's container, and as its user";
+                    + " command in the node's container, as the node's user";
         }
         if (process.isFrozen()) {
             return process + " has locked " + data

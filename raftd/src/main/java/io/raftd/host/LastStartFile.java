@@ -71,7 +71,8 @@ public record LastStartFile(Path data) {
             if (!holds(stored)) {
                 StringWriter text = new StringWriter();
                 stored.store(
-                        text, " How this node was last started. Change it with raftd restart.");
+                        text,
+                        " The settings of this node's last start. Change them with raftd restart.");
                 if (Files.isSymbolicLink(path())) {
                     Files.delete(path());
                 }
@@ -82,7 +83,8 @@ public record LastStartFile(Path data) {
             delete();
             LoggerFactory.getLogger(LastStartFile.class)
                     .warn(
-                            "cannot write {}, so the next start needs all options: {}",
+                            "cannot write {}, so you must pass all options again at the next"
+                                    + " start: {}",
                             path(),
                             FileProblem.reason(e));
         }
@@ -169,7 +171,8 @@ public record LastStartFile(Path data) {
         // All steps use the open directory, so that nobody can swap it for another between them.
         try (DirectoryStream<Path> listing = Files.newDirectoryStream(data)) {
             if (!(listing instanceof SecureDirectoryStream<Path> directory)) {
-                throw ShortStart.refusal("this system cannot check who owns " + data, data);
+                throw ShortStart.refusal(
+                        "raftd cannot safely check who owns " + data + " on this system", data);
             }
             Class<PosixFileAttributeView> view = PosixFileAttributeView.class;
             Path file = Path.of(name);
@@ -197,8 +200,8 @@ public record LastStartFile(Path data) {
             throw file.equals(data)
                     ? ExitException.usage(
                             problem,
-                            "run this command as its owner: runuser -u " + ShellWord.of(owner)
-                                    + " -- raftd ...")
+                            "run this command as the directory's owner: runuser -u "
+                                    + ShellWord.of(owner) + " -- raftd ...")
                     : ShortStart.refusal(problem, data);
         }
         if (!Collections.disjoint(found.permissions(), Set.of(GROUP_WRITE, OTHERS_WRITE))) {

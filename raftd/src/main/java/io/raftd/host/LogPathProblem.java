@@ -21,17 +21,17 @@ public final class LogPathProblem {
         Path parent = Objects.requireNonNull(file.getParent());
         if (file.startsWith(data) && !(parent.equals(data) && file.toString().endsWith(".log"))) {
             return Advice.of(
-                    "--log-file " + file + " could collide with the node's data",
+                    "--log-file " + file + " could overwrite the node's data files",
                     "--log-file " + data.resolve(DirectoryLayout.MESSAGES));
         }
         if (Files.exists(file)) {
-            return Files.isWritable(file) ? null : unwritable(file, "it is read-only for raftd");
+            return Files.isWritable(file) ? null : unwritable(file, "the file is not writable");
         }
         if (Files.isDirectory(parent)) {
             // The check of the data directory has better advice.
             return Files.isWritable(parent) || parent.equals(data)
                     ? null
-                    : unwritable(file, parent + " is read-only for raftd");
+                    : unwritable(file, "the directory " + parent + " is not writable");
         }
         return data.startsWith(parent) ? null : unwritable(file, "there is no directory " + parent);
     }

@@ -44,7 +44,7 @@ public final class MarkerFile {
             if (obstacle != null) {
                 throw ExitException.usage(
                         setting.flag() + " " + path + " " + obstacle,
-                        "give " + setting.flag() + " a file that only this node uses");
+                        "set " + setting.flag() + " to a file that only this node uses");
             }
             if (!Files.isSymbolicLink(path) || Files.exists(path)) {
                 Path directory =
@@ -121,7 +121,7 @@ public final class MarkerFile {
                 ? Files.readAllLines(path, StandardCharsets.ISO_8859_1)
                 : List.of();
         if (!small || lines.size() > 1) {
-            return "has other content, which would be overwritten";
+            return "already contains unrelated data, which would be overwritten";
         }
         Optional<LocalProcess> owner = FileLocks.owner(path);
         // Where the kernel names no owners, the lock is presumably that of the leaving process.
@@ -139,6 +139,7 @@ public final class MarkerFile {
     private ExitException failed(String action, IOException e) {
         return ExitException.usage(
                 "cannot " + action + " " + path + ": " + FileProblem.reason(e),
-                "put " + setting.flag() + " in an existing directory that raftd can write to");
+                "set " + setting.flag()
+                        + " to a path in an existing directory that raftd can write to");
     }
 }

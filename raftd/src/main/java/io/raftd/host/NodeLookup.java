@@ -96,7 +96,7 @@ public final class NodeLookup {
         if (!candidates.isEmpty()) {
             throw ExitException.usage(
                     Phrases.count(candidates.size(), "node was", "nodes were") + " started with "
-                            + file + ", which no longer specifies the data directory",
+                            + file + ", but that file no longer identifies a single running node",
                     "specify the node that you mean: "
                             + Phrases.or(candidates.stream()
                                     .map(node -> "--data " + ShellWord.of(node.data()))
@@ -113,9 +113,9 @@ public final class NodeLookup {
         String running = Objects.requireNonNull(named.state()).id();
         throw new ExitException(
                 ExitCode.IN_USE,
-                "this command is for " + id() + ", but " + running + " is running on "
-                        + named.data(),
-                "correct " + file + ", or for " + running + ": --data "
+                "the options specify node " + id() + ", but the node running on " + named.data()
+                        + " is " + running,
+                "correct " + file + ", or if you mean " + running + ", use --data "
                         + ShellWord.of(named.data()));
     }
 
@@ -244,7 +244,8 @@ public final class NodeLookup {
         return steps.isEmpty()
                 ? Advice.of(nobody())
                 : Advice.of(
-                        nobody() + ", but a running node was started with the same options",
+                        nobody() + "; however, a node that was started with the same options is"
+                                + " still running",
                         steps.toArray(String[]::new));
     }
 
@@ -252,8 +253,8 @@ public final class NodeLookup {
     Advice unreadable(IOException cause) {
         Path data = usable(Setting.DATA, DaemonConfig::data);
         return Advice.of(
-                "cannot look for a node" + (data == null ? "" : " in " + data) + ": "
-                        + FileProblem.reason(cause),
+                "cannot check whether a node is running" + (data == null ? "" : " on " + data)
+                        + ": " + FileProblem.reason(cause),
                 cause instanceof AccessDeniedException
                         ? AS_OWNER
                         : "set --data to the node's directory");

@@ -64,7 +64,7 @@ public final class OutputPaths {
             if (problem != null) {
                 throw ExitException.usage(
                         setting.flag() + " " + path + " " + problem,
-                        "give " + setting.flag() + " a file of its own");
+                        "set " + setting.flag() + " to a file that is used for nothing else");
             }
         }
     }
@@ -73,7 +73,7 @@ public final class OutputPaths {
             Setting setting, Path file, Path data, Map<Path, String> uses) {
         if (file.startsWith(data)
                 && DirectoryLayout.isData(data.relativize(file).getName(0).toString())) {
-            return "could collide with the node's data";
+            return "could overwrite the node's data files";
         }
         String other = uses.put(file, setting.flag());
         return other == null ? null : "is also used for " + other;

@@ -100,8 +100,8 @@ public final class PortProbe {
                 : Advice.of(
                         "cannot listen on " + listen + ": "
                                 + String.valueOf(cause.getMessage()).replaceFirst("^bind.*?: ", ""),
-                        "give " + setting.flag()
-                                + " an address of this machine and a port above 1023");
+                        "set " + setting.flag()
+                                + " to an address of this machine, with a port above 1023");
     }
 
     /** Returns null if the node refuses the plain connection. */

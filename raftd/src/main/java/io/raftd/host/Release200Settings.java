@@ -88,8 +88,8 @@ public final class Release200Settings {
         List<String> lost = noted.beyondFlags();
         if (!lost.isEmpty()) {
             throw ExitException.usage(
-                    "raftd 2.0.0 did not store the node's " + Phrases.and(lost),
-                    "start it once with its --config FILE and its other options");
+                    "raftd 2.0.0 did not store these settings of the node: " + Phrases.and(lost),
+                    "start the node once with --config FILE and all its other options");
         }
         LastStart last = LastStart.of(
                 noted.flags(), null, Map.of(), data, origin, noted.protection().hasTls());

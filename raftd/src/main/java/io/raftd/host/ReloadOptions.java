@@ -63,11 +63,11 @@ record ReloadOptions(Flags.Invocation command, NodeCommandLine node) {
         String option = setting.flag() + " " + ShellWord.of(value);
         Path own = node.file();
         return Advice.of(
-                "a reload cannot pass " + option + " to the node",
+                "a reload only rereads the node's files, so it cannot apply " + option,
                 own == null || node.flags().containsKey(setting)
                         ? "restart the node with " + option
                         : "set " + setting.flag().substring(2) + " in " + own
-                                + ", and reload without the option");
+                                + ", then reload without " + setting.flag());
     }
 
     /**

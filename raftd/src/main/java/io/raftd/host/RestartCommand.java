@@ -65,7 +65,8 @@ public record RestartCommand(
         if (!sameData) {
             throw new ExitException(
                     ExitCode.IN_USE,
-                    "the data directory of " + holder.process() + " is not " + config.data(),
+                    "the running node (" + holder.process() + ") does not use " + config.data()
+                            + " as its data directory",
                     "correct --data, or first run: raftd stop --data "
                             + ShellWord.of(holder.data()));
         }

@@ -88,11 +88,12 @@ public final class ShortStart {
     private List<String> arguments(LastStart last) throws IOException {
         if (LastStart.PIPE.equals(last.options().get(LastStart.CONFIG))) {
             throw refusal(
-                    "the node read its configuration from a pipe, which was not stored", data);
+                    "the node's configuration was not stored, because it came from a pipe", data);
         }
         if (invocation.flags().containsKey(Setting.BOOTSTRAP)) {
             throw ExitException.usage(
-                    "--bootstrap needs --id, because the stored settings never create a cluster",
+                    "--bootstrap needs --id, because without --id raftd uses the node's stored"
+                            + " settings, and will not create a cluster from them",
                     "omit --bootstrap, or pass all of the node's options");
         }
         Map<String, String> options = new TreeMap<>(last.options());
@@ -149,7 +150,8 @@ public final class ShortStart {
                 invocation.verb() != Flags.Verb.RESTART && DirectoryHolder.of(data) != null;
         if (identity.cluster() == null && !settings.has(Setting.JOIN) && !staysUp) {
             throw ExitException.usage(
-                    id + " is not in a cluster yet, and the stored settings never create one",
+                    id + " is not in a cluster yet, and raftd will not create a cluster from"
+                            + " stored settings",
                     "to create a cluster, repeat the node's first start command with"
                             + " --id and --bootstrap",
                     "to join a cluster, add --join HOST:PORT");
@@ -196,7 +198,7 @@ public final class ShortStart {
     static ExitException refusal(String problem, Path data) {
         return ExitException.usage(
                 problem,
-                "start it once with all its options: raftd start --id ID --listen HOST:PORT --data "
-                        + ShellWord.of(data) + " ...");
+                "start the node once with all its options: raftd start --id ID --listen HOST:PORT"
+                        + " --data " + ShellWord.of(data) + " ...");
     }
 }

@@ -135,7 +135,9 @@ public final class StartCommand {
     private void sayWaiting() {
         if (!waited) {
             waited = true;
-            System.err.println("raftd: waiting for the process that uses the data directory");
+            System.err.println(
+                    "raftd: another process is using the data directory; waiting for it to finish"
+                            + " starting or to exit");
         }
     }
 }

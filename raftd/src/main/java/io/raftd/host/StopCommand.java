@@ -68,7 +68,7 @@ public final class StopCommand {
         if (process == null) {
             throw failure(
                     data + " is locked by a process that is not visible from here",
-                    "run this command in the node's container, and as its user");
+                    "run this command in the node's container, as the node's user");
         }
         holder.requireAwake();
         boolean isNode = process.isNode();
@@ -137,8 +137,8 @@ public final class StopCommand {
         return isNode
                 ? failure(
                         problem,
-                        "read the node's messages; if it is rewriting lost files, run this command"
-                                + " again",
+                        "if the node's messages say that it is rewriting lost files, wait and run"
+                                + " this command again",
                         "otherwise: kill -KILL " + process.pid())
                 : failure(
                         problem + ", but is not a raftd process",

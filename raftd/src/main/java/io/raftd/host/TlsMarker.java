@@ -30,8 +30,9 @@ public final class TlsMarker {
                 && Files.exists(config.data().resolve(DirectoryLayout.HAD_TLS))
                 && Files.exists(config.data().resolve(Identity.FILE))) {
             throw ExitException.usage(
-                    config.data()
-                            + " has run with TLS, and its data would be unprotected without TLS",
+                    "the node in " + config.data()
+                            + " has run with TLS before; starting it without TLS would leave its"
+                            + " data unprotected",
                     "add --tls DIR",
                     "to run without TLS, add --insecure");
         }

@@ -88,7 +88,8 @@ public final class VerbOutput {
     void warnOfRestart() {
         if (!json && node.needsRestart != null && !node.needsRestart.isEmpty()) {
             Advice advice = Advice.of(
-                    "the node needs a restart for " + Phrases.and(node.needsRestart),
+                    "the node needs a restart to apply the changes to "
+                            + Phrases.and(node.needsRestart),
                     "run raftd restart with the new settings, or restart the service");
             System.err.println("raftd: warning: " + advice.text());
         }

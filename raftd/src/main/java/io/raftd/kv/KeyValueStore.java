@@ -369,7 +369,7 @@ public final class KeyValueStore implements StateMachine {
         if (query.equals(StoreReader.QUERY)) {
             return reader();
         }
-        throw new IllegalArgumentException("not a query to this store: " + query);
+        throw new IllegalArgumentException("the store does not support this query: " + query);
     }
 
     public QueryResult query(io.raftd.kv.command.Query query) {

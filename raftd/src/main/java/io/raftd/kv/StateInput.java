@@ -63,7 +63,7 @@ final class StateInput {
     void end() throws IOException {
         begin(0);
         if (buffer.hasRemaining() || in.read() >= 0) {
-            throw refusal("unexpected bytes after the end");
+            throw refusal("unexpected bytes after the end of the state");
         }
     }
 
@@ -95,11 +95,11 @@ final class StateInput {
     }
 
     private IOException cutOff() {
-        return refusal("truncated in a field of " + (offset - field) + " bytes");
+        return refusal("the data ends inside a field of " + (offset - field) + " bytes");
     }
 
     /** Returns an exception that reports a problem at the offset of the last field. */
     IOException refusal(String what) {
-        return new IOException("state, byte " + field + ": " + what);
+        return new IOException("cannot read the state at byte " + field + ": " + what);
     }
 }

@@ -251,7 +251,7 @@ public final class StateReader {
     }
 
     private void restored() throws IOException {
-        restored = new Restored(id(), natural("revision before it"));
+        restored = new Restored(id(), natural("pre-restore revision"));
         digest += restored.hash();
         sink.restored(restored);
     }
@@ -266,7 +266,7 @@ public final class StateReader {
         } catch (IllegalArgumentException e) {
             throw in.refusal(String.valueOf(e.getMessage()));
         }
-        long importedAt = within(0, fullRevision, "revision of the import");
+        long importedAt = within(0, fullRevision, "import revision");
         digest += KeySpace.hash(accounts) + importedAt;
         sink.extension(accounts, importedAt);
     }
@@ -282,7 +282,7 @@ public final class StateReader {
         last = new byte[Long.BYTES];
         for (long left = natural("number of leases"); left > 0; left--) {
             long id = ByteWords.at(ascending(Long.BYTES, "lease"), 0);
-            long ttlMs = within(1, MvccCommand.MAX_TTL_MS, "ttl");
+            long ttlMs = within(1, MvccCommand.MAX_TTL_MS, "TTL");
             long deadlineMs = within(ttlMs, table.clockMs() + ttlMs, "deadline");
             byte kind = in.int8();
             LeaseTable.Granted lease = new LeaseTable.Granted(
@@ -316,7 +316,8 @@ public final class StateReader {
      */
     public @Nullable String whyUnfitForReplica() {
         return emptyHistory
-                ? "its history is empty, so it may come from a node that had lost its files"
+                ? "the snapshot's history is empty, so it may have been saved from a node that had"
+                        + " lost its files"
                 : null;
     }
 
@@ -401,8 +402,8 @@ public final class StateReader {
             return;
         }
         UUID id = id();
-        long announced = natural("number of items announced");
-        long bytes = within(0, RestoreStep.MAX_BYTES, "bytes announced");
+        long announced = natural("announced item count");
+        long bytes = within(0, RestoreStep.MAX_BYTES, "announced size");
         long announcedDigest = in.int64();
         long next = natural("next batch");
         long expiresMs =
@@ -414,7 +415,7 @@ public final class StateReader {
             stagedLeases(totals);
         }
         long staged =
-                within(imports ? 0 : next, next == 0 ? 0 : announced, "number of items staged");
+                within(imports ? 0 : next, next == 0 ? 0 : announced, "staged item count");
         last = LEAST;
         for (long i = 0; i < staged; i++) {
             byte[] key = key();
@@ -433,10 +434,10 @@ public final class StateReader {
 
     private void stagedLeases(RestoreTotals totals) throws IOException {
         last = new byte[Long.BYTES];
-        for (long left = natural("number of leases staged"); left > 0; left--) {
+        for (long left = natural("staged lease count"); left > 0; left--) {
             RestoreStep.Lease lease = new RestoreStep.Lease(
                     ByteWords.at(ascending(Long.BYTES, "lease"), 0),
-                    within(1, MvccCommand.MAX_TTL_MS, "ttl"));
+                    within(1, MvccCommand.MAX_TTL_MS, "TTL"));
             totals.add(lease);
             sink.staged(RestoreTotals.granted(lease));
         }
@@ -462,7 +463,7 @@ public final class StateReader {
             if (sequence <= previous
                     || sequence - session.firstIncomplete() >= SessionStamp.WINDOW) {
                 throw in.refusal("sequence number " + sequence + " is out of order, or not within "
-                        + SessionStamp.WINDOW + " of the first incomplete one, "
+                        + SessionStamp.WINDOW + " of the first incomplete sequence number "
                         + session.firstIncomplete());
             }
             session.keep(sequence, answer());
@@ -500,7 +501,7 @@ public final class StateReader {
                 ? new CommandResult.Executed(
                         within(0, fullRevision, "revision"),
                         (int) within(-1, Integer.MAX_VALUE, "failed comparison"),
-                        natural("number of deleted keys"))
+                        natural("deleted key count"))
                 : new Declined(
                         causes[kind - StateCodec.FIRST_DECLINED],
                         within(0, fullRevision + 1, "revision"));

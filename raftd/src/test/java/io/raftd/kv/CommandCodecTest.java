@@ -181,7 +181,7 @@ class CommandCodecTest {
                 "34 80 the cluster time -9223372032559808505 ms is negative",
                 "42 11 the key is 4353 bytes long; it must be 1 to 4096",
                 "45 03 condition kind 3 is not supported by this release",
-                "46 ff the command has a negative length: -16777213",
+                "46 ff a field of the command has a negative length: -16777213",
             })
     void errorNamesInvalidField(String patch) {
         byte[] b = Arrays.copyOf(

@@ -129,7 +129,7 @@ class RestoreInStateTest {
         String most = no + "0 to " + Long.MAX_VALUE;
         return Stream.of(
                 refused(raw(2), 17, "restored 2 is neither 0 nor 1"),
-                refused(raw(1).bytes(ID).int64(-1), 34, "revision before it -1" + most),
+                refused(raw(1).bytes(ID).int64(-1), 34, "pre-restore revision -1" + most),
                 refused(
                         raw(1).bytes(ID).int64(9, 0),
                         42,
@@ -146,11 +146,11 @@ class RestoreInStateTest {
                 refused(
                         raw(0).int64(5, 0, 0).int8(1).bytes(ID).int64(-1),
                         59,
-                        "number of items announced -1" + most),
+                        "announced item count -1" + most),
                 refused(
                         raw(0).int64(5, 0, 0).int8(1).bytes(ID).int64(1, RestoreStep.MAX_BYTES + 1),
                         67,
-                        "bytes announced " + (RestoreStep.MAX_BYTES + 1) + no + "0 to "
+                        "announced size " + (RestoreStep.MAX_BYTES + 1) + no + "0 to "
                                 + RestoreStep.MAX_BYTES),
                 refused(staging(-1), 83, "next batch -1" + most),
                 refused(staging(1).int64(10), 91, "expiry 10" + no + "11 to " + (10 + LIFETIME)),
@@ -158,9 +158,9 @@ class RestoreInStateTest {
                         staging(1).int64(11 + LIFETIME),
                         91,
                         "expiry " + (11 + LIFETIME) + no + "11 to " + (10 + LIFETIME)),
-                refused(staging(0).int64(11, 1), 99, "number of items staged 1" + no + "0 to 0"),
-                refused(staging(2).int64(11, 1), 99, "number of items staged 1" + no + "2 to 2"),
-                refused(staging(1).int64(11, 3), 99, "number of items staged 3" + no + "1 to 2"),
+                refused(staging(0).int64(11, 1), 99, "staged item count 1" + no + "0 to 0"),
+                refused(staging(2).int64(11, 1), 99, "staged item count 1" + no + "2 to 2"),
+                refused(staging(1).int64(11, 3), 99, "staged item count 3" + no + "1 to 2"),
                 refused(
                         staging(1).int64(11, 2).key(bytes("k")).int32(0).key(bytes("k")),
                         116,
@@ -172,7 +172,7 @@ class RestoreInStateTest {
     }
 
     private static Arguments refused(RawState raw, int at, String what) {
-        return arguments(raw, "state, byte " + at + ": " + what);
+        return arguments(raw, "cannot read the state at byte " + at + ": " + what);
     }
 
     @ParameterizedTest

@@ -84,7 +84,7 @@ class StateReaderTest {
     }
 
     private static Arguments refused(RawState raw, int at, String what) {
-        return arguments(raw, "state, byte " + at + ": " + what);
+        return arguments(raw, "cannot read the state at byte " + at + ": " + what);
     }
 
     static Stream<Arguments> headers() {
@@ -98,8 +98,11 @@ class StateReaderTest {
                 refused(raw().int64(-1), 25, "number of items -1" + most),
                 refused(raw().int64(0, -1), 33, "number of sessions -1" + most),
                 refused(raw().int64(0, 0, 77), 41, "the digest does not match the state"),
-                refused(raw().int64(Long.MAX_VALUE), 33, "truncated in a field of 2 bytes"),
-                refused(raw().int64(0, Long.MAX_VALUE), 41, "truncated in a field of 16 bytes"),
+                refused(raw().int64(Long.MAX_VALUE), 33, "the data ends inside a field of 2 bytes"),
+                refused(
+                        raw().int64(0, Long.MAX_VALUE),
+                        41,
+                        "the data ends inside a field of 16 bytes"),
                 refused(
                         raw().int64(0, 0, KeyValueStore.hash(5, 10), 8),
                         49,
@@ -107,7 +110,7 @@ class StateReaderTest {
                 refused(
                         raw().int64(0, 0, KeyValueStore.hash(5, 10), 9).int8(0),
                         57,
-                        "unexpected bytes after the end"));
+                        "unexpected bytes after the end of the state"));
     }
 
     static Stream<Arguments> items() {
@@ -150,7 +153,7 @@ class StateReaderTest {
                 refused(
                         raw().int64(1).key(bytes("k")).int32(longestValue).bytes(new byte[99]),
                         40,
-                        "truncated in a field of " + longestValue + " bytes"),
+                        "the data ends inside a field of " + longestValue + " bytes"),
                 refused(rawItem().int64(0), 40, "create revision 0" + no + "1 to 5"),
                 refused(rawItem().int64(6), 40, "create revision 6" + no + "1 to 5"),
                 refused(rawItem().int64(3, 2), 48, "mod revision 2" + no + "3 to 5"),
@@ -160,7 +163,8 @@ class StateReaderTest {
 
     static Stream<Arguments> sessions() {
         String expires = " ms, at cluster time 10 ms";
-        String window = " is out of order, or not within 1024 of the first incomplete one, 3";
+        String window =
+                " is out of order, or not within 1024 of the first incomplete sequence number 3";
         RawState two = raw().int64(0, 2).bytes(ID).int64(LIFETIME, 1).int16(0);
         return Stream.of(
                 refused(two.bytes(ID), 75, "session is out of order"),
@@ -225,8 +229,9 @@ class StateReaderTest {
         RawState raw = raw().int64(0, 1).bytes(ID).int64(LIFETIME, last).int16(2);
         assertRefused(
                 raw.int64(last).int8(3).int64(last).int8(3).toByteArray(),
-                "state, byte 84: sequence number " + last
-                        + " is out of order, or not within 1024 of the first incomplete one, "
+                "cannot read the state at byte 84: sequence number " + last
+                        + " is out of order, or not within 1024 of the first incomplete sequence"
+                        + " number "
                         + last);
     }
 
@@ -237,7 +242,8 @@ class StateReaderTest {
             byte[] cut = Arrays.copyOf(state, length);
             assertThatThrownBy(() -> read(cut))
                     .isInstanceOf(IOException.class)
-                    .hasMessageMatching("state, byte \\d+: truncated in a field of \\d+ bytes");
+                    .hasMessageMatching("cannot read the state at byte \\d+: the data ends inside"
+                            + " a field of \\d+ bytes");
         }
     }
 
@@ -245,7 +251,10 @@ class StateReaderTest {
     void rejectsTrailingBytes() throws IOException {
         byte[] state = small();
         byte[] longer = Arrays.copyOf(state, state.length + 1);
-        assertRefused(longer, "state, byte " + state.length + ": unexpected bytes after the end");
+        assertRefused(
+                longer,
+                "cannot read the state at byte " + state.length
+                        + ": unexpected bytes after the end of the state");
     }
 
     @Test
@@ -257,7 +266,7 @@ class StateReaderTest {
             assertThatThrownBy(() -> read(flipped))
                     .as("bit %d", bit)
                     .isInstanceOf(IOException.class)
-                    .hasMessageMatching("state, byte \\d+: .*");
+                    .hasMessageMatching("cannot read the state at byte \\d+: .*");
         }
     }
 
@@ -275,7 +284,7 @@ class StateReaderTest {
             if (!Arrays.equals(garbage, state)) {
                 assertThatThrownBy(() -> read(garbage))
                         .isInstanceOf(IOException.class)
-                        .hasMessageMatching("state, byte \\d+: .*");
+                        .hasMessageMatching("cannot read the state at byte \\d+: .*");
             }
         }
     }

@@ -127,7 +127,7 @@ class FileInstallTest {
     @Test
     void refusesABackupFromMemory() throws IOException {
         Files.write(file, SampleSnapshot.fromMemory().bytes());
-        assertNothingUploaded(6, "its history is empty");
+        assertNothingUploaded(6, "the snapshot's history is empty");
     }
 
     @Test

@@ -358,7 +358,7 @@ public final class GrpcClient implements AutoCloseable {
                 result.completeExceptionally(new GrpcException(status));
             } else if (response == null) {
                 result.completeExceptionally(
-                        new GrpcException(RpcCode.INTERNAL, "the answer contains no message"));
+                        new GrpcException(RpcCode.INTERNAL, "the gRPC response has no message"));
             } else {
                 result.complete(response);
             }

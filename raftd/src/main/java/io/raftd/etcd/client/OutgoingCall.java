@@ -62,7 +62,7 @@ abstract class OutgoingCall<R> implements LinkStream.Receiver {
             input.keep(in);
             acknowledge();
             if (last) {
-                end(new RpcStatus(RpcCode.INTERNAL, "the answer has no gRPC status"));
+                end(new RpcStatus(RpcCode.INTERNAL, "the response has no gRPC status"));
             }
         } catch (GrpcException e) {
             end(e.status());

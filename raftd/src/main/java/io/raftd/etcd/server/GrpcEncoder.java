@@ -58,9 +58,9 @@ final class GrpcEncoder implements PieceEncoder {
                 throw new GrpcException(
                         RpcCode.RESOURCE_EXHAUSTED,
                         Advice.join(
-                                "raftd: the answer is too large: " + bytes
+                                "raftd: the response is too large: " + bytes
                                         + " bytes, but gRPC allows at most 2 GiB",
-                                "read the keys in pages, with a limit"));
+                                "set a limit, and read the keys page by page"));
             }
             writing = true;
             pass = new MessagePass(message, new Writing());

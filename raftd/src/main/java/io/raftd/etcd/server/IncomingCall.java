@@ -331,7 +331,7 @@ abstract class IncomingCall implements RpcCall {
             } else if (budget.isShortForRequests()) {
                 abort(tooSlow(
                         RpcConnection.SHORT_STALL_NS,
-                        ", while half of the memory for requests is in use"));
+                        ", while the node is short of memory for requests"));
             }
         } else if (budget.isShortForResponses() || budget.isShortForRequests()) {
             // Close the whole connection. All clients resume their watches after a disconnect, but

@@ -170,7 +170,7 @@ public final class CommandCodec {
     private static List<Pair> pairs(ByteBuffer in, boolean imported) {
         int count = in.getInt();
         if (count < 0) {
-            throw new IllegalArgumentException("the command has a negative count: " + count);
+            throw new IllegalArgumentException("the command has a negative key count: " + count);
         }
         if (count > in.remaining() / PAIR_FIXED) {
             throw new BufferUnderflowException();
@@ -200,7 +200,8 @@ public final class CommandCodec {
 
     static byte[] bytes(ByteBuffer in, int length) {
         if (length < 0) {
-            throw new IllegalArgumentException("the command has a negative length: " + length);
+            throw new IllegalArgumentException(
+                    "a field of the command has a negative length: " + length);
         }
         if (length > in.remaining()) {
             throw new BufferUnderflowException();

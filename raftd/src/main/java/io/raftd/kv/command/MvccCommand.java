@@ -124,7 +124,7 @@ public sealed interface MvccCommand extends Command
     static void checkTtl(long ttlMs) {
         if (ttlMs < 1 || ttlMs > MAX_TTL_MS) {
             throw new IllegalArgumentException(
-                    "the ttl is " + ttlMs + " ms; it must be 1 to " + MAX_TTL_MS);
+                    "the TTL is " + ttlMs + " ms; it must be 1 to " + MAX_TTL_MS + " ms");
         }
     }
 

@@ -23,7 +23,8 @@ public sealed interface TransactionOp
         public Range {
             if (revision < 0 || limit < 0) {
                 throw new IllegalArgumentException(
-                        "the revision " + revision + " or the limit " + limit + " is negative");
+                        "the revision and the limit must not be negative, but are " + revision
+                                + " and " + limit);
             }
         }
     }

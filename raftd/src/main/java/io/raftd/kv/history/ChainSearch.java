@@ -180,7 +180,7 @@ final class ChainSearch {
             throws UnreadableChange {
         RecordedChange change = read(source, key.next, budget);
         if (!Arrays.equals(change.key(), key.key)) {
-            throw new UnreadableChange(key.next, "found a change of a different key");
+            throw new UnreadableChange(key.next, "the record belongs to a different key");
         }
         if (change.revision() <= revision) {
             key.found = true;

@@ -155,7 +155,7 @@ final class Chunk {
                     ? next.revision() != firstRevision || next.index() != firstIndex
                     : !last.precedes(next)) {
                 throw new UnreadableChange(
-                        next.position(), "the record does not match its position");
+                        next.position(), "found a different record than expected");
             }
             read.add(next);
             last = next;

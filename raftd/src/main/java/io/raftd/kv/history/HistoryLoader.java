@@ -252,7 +252,7 @@ public final class HistoryLoader {
             boolean wanted = change.revision() >= first;
             if (!continues || wanted && change.revision() > tombstones.since() && !link(change)) {
                 throw new UnreadableChange(
-                        change.position(), "the record does not match its position");
+                        change.position(), "found a different record than expected");
             }
             if (next == null || chunks.getFirst().isFull(space.chunkBytes(), next.index() == 0)) {
                 chunks.addFirst(new Chunk());

@@ -150,7 +150,7 @@ public final class HistorySnapshot implements AutoCloseable {
             for (long position = start; position < end; position = last.end()) {
                 RecordedChange change = reader.at(position);
                 if (found > 0 && !requireNonNull(last).precedes(change)) {
-                    throw new UnreadableChange(position, "the record does not match its position");
+                    throw new UnreadableChange(position, "found a different record than expected");
                 }
                 if (change.revision() >= oldest) {
                     visitor.change(change);
@@ -187,7 +187,7 @@ public final class HistorySnapshot implements AutoCloseable {
             try {
                 log.space.files().writeIndex(index, out -> described.write(digest, keys, out));
             } catch (IOException e) {
-                warn("cannot write the index of the history", e, "a restart takes longer");
+                warn("cannot write the index of the history", e, "a restart will take longer");
             }
         }
     }

@@ -105,7 +105,7 @@ public record RecordedChange(
                 || old.modRevision() != before.modRevision()
                 || old.value().length() != absentBytes
                 || !Arrays.equals(referenced.key, key)) {
-            throw new UnreadableChange(previous, "the record does not match its position");
+            throw new UnreadableChange(previous, "found a different record than expected");
         }
         return old;
     }

@@ -33,7 +33,7 @@ final class UnreadableChange extends IOException {
 
     static UnreadableChange leftOut(long position) {
         UnreadableChange e =
-                new UnreadableChange(position, "it was not stored, because a disk was full");
+                new UnreadableChange(position, "the record was not stored because a disk was full");
         e.leftOut = true;
         return e;
     }
@@ -59,6 +59,6 @@ final class UnreadableChange extends IOException {
     }
 
     static UnreadableChange absent(long position) {
-        return new UnreadableChange(position, "its file is missing or truncated", true);
+        return new UnreadableChange(position, "a history file is missing or truncated", true);
     }
 }

@@ -392,7 +392,7 @@ class GrpcTransportTest {
         }
         server.skip(3);
         assertThat(raw.nextStatus().message())
-                .contains("too slowly: under 64 KiB in 2 s, while half of the memory for requests");
+                .contains("too slowly: under 64 KiB in 2 s, while the node is short of memory");
     }
 
     @Test
