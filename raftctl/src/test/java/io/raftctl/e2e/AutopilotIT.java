@@ -115,7 +115,7 @@ class AutopilotIT {
         var doctor = cluster.inside("doctor");
         assertThat(doctor.out())
                 .as(doctor.err())
-                .contains("STORAGE_RECOVERED", "the log replaces it");
+                .contains("STORAGE_RECOVERED", "recovers its state from the log instead");
     }
 
     @Test

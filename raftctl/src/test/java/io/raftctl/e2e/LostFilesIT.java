@@ -124,7 +124,7 @@ class LostFilesIT {
         return cluster.get(id)
                 .stderr()
                 .lines()
-                .filter(line -> line.contains("rewriting the state"))
+                .filter(line -> line.contains("rewriting its data"))
                 .count();
     }
 

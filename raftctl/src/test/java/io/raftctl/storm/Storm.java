@@ -56,7 +56,7 @@ record Storm(List<Endpoint> nodes, Random random, Map<String, Integer> outcomes)
     /** What the cause of a refusal for lack of a resource must say: which one. */
     private static final Pattern LIMIT = Pattern.compile(
             "too many (requests|watches): .+ of .+ are in use|too many (forwarded )?writes"
-                    + "|too many answers|waited too long in the queue|state is (full|near)"
+                    + "|too many answers|timed out while queued|state is (full|near)"
                     + "|leader's disk|still applying its log|leadership transfer is"
                     + "|memory for open reads|transactions over many keys");
 

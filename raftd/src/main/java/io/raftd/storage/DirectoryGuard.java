@@ -257,7 +257,7 @@ final class DirectoryGuard {
      * @param loss says which files were lost and how, for the message to the operator
      */
     StorageFailure abandonLog(Configuration configuration, String loss) {
-        String problem = loss + ", with entries that this node had not applied yet";
+        String problem = loss + "; this node has lost entries that it had not applied yet";
         Advice alone = LogReplacement.alone(
                 configuration,
                 new ReplicaId(identity.get().node(), identity.get().disk()));
@@ -269,6 +269,6 @@ final class DirectoryGuard {
         return new StorageFailure(
                 StorageFailure.Kind.FAILED,
                 problem,
-                "start the node again, so that it fetches them from the leader");
+                "start the node again, so that it fetches the lost entries from the leader");
     }
 }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Cleans up a {@link DataDirectory} after a crash, and fails if its data is damaged. */
 final class DirectoryRecovery {
-    static final String NO_CLUSTER = "has no cluster id, although a snapshot exists";
+    static final String NO_CLUSTER = "the file has no cluster id, although a snapshot exists";
 
     private final FailStopFiles disk;
     private final IdentityFile identity;
@@ -143,15 +143,15 @@ final class DirectoryRecovery {
                     StorageFailure.Kind.CORRUPT,
                     new Advice(
                             DirectoryLayout.LOG + ": " + loss
-                                    + "; the voters in the remaining log cannot elect a leader"
-                                    + " without this node",
+                                    + "; according to the last known membership, the other voters"
+                                    + " cannot elect a leader without this node",
                             List.of(
                                     LogReplacement.REBUILD_IF_GROWN,
                                     Step.of("or restore the newest copy of the log")
                                             .otherwise(),
                                     Step.note("only if the cluster has no other voters and you"
                                             + " accept the loss,"
-                                            + " delete the file " + CommitHint.FILE
+                                            + " delete the file named " + CommitHint.FILE
                                             + " and start the node again"))),
                     null);
         }
@@ -195,7 +195,8 @@ final class DirectoryRecovery {
             throw Defect.damage(
                             Identity.FILE,
                             0,
-                            "has no cluster id, although this node has been part of a cluster")
+                            "the file has no cluster id, although this node has been part of a"
+                                    + " cluster")
                     .failure();
         }
         hint.forget();

@@ -86,7 +86,8 @@ public final class HardStateFile {
         int other = best.equals(first) ? 1 : 0;
         if (first == null || second == null) {
             notes.add(NAME + ": offset " + other * COPY
-                    + ": this copy was damaged; repaired from the other");
+                    + ": one of the two copies of the term and vote was damaged, and has been"
+                    + " repaired from the other");
         }
         // A dead process may have left one copy unsynced, and a power loss must not tear both.
         disk.fsync(NAME);

@@ -66,21 +66,22 @@ public record Identity(
     public record Parent(UUID cluster, long index, long term) {
         @Override
         public String toString() {
-            return "at index " + index + ", term " + term + ", of cluster " + cluster;
+            return "of cluster " + cluster + " at index " + index + ", term " + term;
         }
     }
 
     public Identity {
         if (removed && cluster == null) {
-            throw new IllegalArgumentException("marked as removed, but has no cluster id");
+            throw new IllegalArgumentException(
+                    "the node is marked as removed, but has no cluster id");
         }
         if (rebuilding && (removed || cluster == null)) {
             throw new IllegalArgumentException(
-                    "marked as rebuilding, but not a member of a cluster");
+                    "the node is marked as rebuilding, but is not a member of a cluster");
         }
         if (parent != null && cluster == null) {
-            throw new IllegalArgumentException("marked as restored from another cluster, but has no"
-                    + " cluster id of its own");
+            throw new IllegalArgumentException("the node is marked as restored from another"
+                    + " cluster, but has no cluster id of its own");
         }
     }
 
@@ -156,7 +157,7 @@ public record Identity(
                 " rebuilding".equals(m.group(5)),
                 parent(m));
         if (!ByteBuffer.wrap(identity.encode()).equals(ByteBuffer.wrap(bytes))) {
-            throw new IllegalArgumentException("the checksum does not match the text");
+            throw new IllegalArgumentException("the checksum does not match the file's contents");
         }
         return identity;
     }

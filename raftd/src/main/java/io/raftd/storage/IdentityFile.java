@@ -57,7 +57,8 @@ public final class IdentityFile implements FormatGuard {
         if (!names.contains(Identity.FILE)) {
             if (!isNew(disk)) {
                 String reason =
-                        "the file is missing, although a log, a hardstate or a snapshot exists";
+                        "the file is missing, although the directory has a log, a hardstate file or"
+                                + " a snapshot";
                 throw Defect.damage(Identity.FILE, 0, reason).failure();
             }
             disk.createDirectory(DirectoryLayout.SNAPSHOTS);
@@ -71,7 +72,8 @@ public final class IdentityFile implements FormatGuard {
                             Defect.Kind.FOREIGN,
                             Identity.FILE,
                             0,
-                            "belongs to node " + identity.node() + ", not " + node)
+                            "the data directory belongs to node " + identity.node() + ", not "
+                                    + node)
                     .failure();
         }
         if (identity.removed()) {

@@ -38,7 +38,8 @@ public final class LogReplacement {
 
     /** The advice for a log whose lost part may have added voters. */
     static final Step REBUILD_IF_GROWN = Step.of(
-                    "if the cluster has more voters, rebuild the log from one of them:")
+                    "if the cluster has more voters than this log shows, rebuild the log from one"
+                            + " of them:")
             .command("log", "rebuild", StorageFailure.DATA_DIR, "-e", "HOST:PORT");
 
     private LogReplacement() {}
@@ -52,7 +53,8 @@ public final class LogReplacement {
         return alone == null
                 ? null
                 : new Advice(
-                        alone.problem() + ", unless the damage hides a membership change",
+                        alone.problem() + ", unless the damaged part of the log contains a"
+                                + " membership change",
                         List.of(
                                 REBUILD_IF_GROWN,
                                 Step.manual(
@@ -86,8 +88,9 @@ public final class LogReplacement {
         }
         String problem = others == 0
                 ? "this node is the only voter, so no other node can supply the log"
-                : "a node cannot vote during a rebuild: " + others + " of " + voters
-                        + " voters would be left, but " + needed + " are needed";
+                : "this node cannot vote while its log is being rebuilt, so only " + others + " of "
+                        + voters + " voters would be left, but " + needed
+                        + " are needed for a quorum";
         return new Advice(problem, RECOVER);
     }
 

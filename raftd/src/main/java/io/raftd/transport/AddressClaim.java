@@ -98,26 +98,27 @@ public final class AddressClaim {
         last = now;
         if (cluster.equals(parent)) {
             refusal = Advice.of(
-                    self.self().node() + " was restored as a second cluster, but cluster " + cluster
-                            + " still has a leader and counts it as a member",
-                    "to rejoin, check that the old cluster works, stop "
+                    self.self().node() + " was restored into a new cluster, but the old cluster "
+                            + cluster + " still has a leader and lists " + self.self().node()
+                            + " as a member",
+                    "to rejoin the old cluster, check that it is working, stop "
                             + self.self().node()
                             + ", and start it on an empty directory with --join "
                             + hello.getAddress(),
                     "to keep the restored data, stop all nodes of the old cluster, and restart "
                             + self.self().node(),
-                    "to reach the second cluster: --cluster " + self.cluster());
+                    "to connect to the new cluster anyway, pass --cluster " + self.cluster());
             return true;
         }
         if (now - since < MIN_DURATION) {
             return false;
         }
         refusal = Advice.of(
-                self.self().node() + " lost its disk as a member of cluster " + cluster
-                        + " and has created a second cluster",
-                "stop it," + " and start it on an empty directory with --join "
+                self.self().node() + " is a member of cluster " + cluster
+                        + ", but it lost its disk and has created a second cluster",
+                "stop " + self.self().node() + ", and start it on an empty directory with --join "
                         + hello.getAddress(),
-                "to reach the second cluster: --cluster " + self.cluster());
+                "to connect to the second cluster anyway, pass --cluster " + self.cluster());
         return true;
     }
 

@@ -62,8 +62,9 @@ final class AutopilotCodec {
                 || wire.getCluster().isEmpty()
                         != (wire.getCondition() == Application.Condition.EMPTY)) {
             throw new IllegalArgumentException(
-                    "invalid autopilot request: condition " + wire.getConditionValue()
-                            + " and a cluster id of " + wire.getCluster().size() + " bytes");
+                    "invalid autopilot request: the node's state (" + wire.getConditionValue()
+                            + ") is unknown or inconsistent with its cluster id ("
+                            + wire.getCluster().size() + " bytes)");
         }
         checkLimit("members that it has heard from", wire.getHeardCount(), MAX_HEARD);
         return new BootstrapMessage.Application(
@@ -98,7 +99,7 @@ final class AutopilotCodec {
                     wire.getStatus());
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalArgumentException(
-                    "invalid advice in a referral: " + e.getMessage(), e);
+                    "cannot parse an autopilot reply: " + e.getMessage(), e);
         }
     }
 

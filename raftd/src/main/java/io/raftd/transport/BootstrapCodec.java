@@ -121,7 +121,8 @@ final class BootstrapCodec {
         }
         if (genesis.index() != 1 || genesis.previousCrc() != Entry.chainSeed(cluster)) {
             throw new IllegalArgumentException(
-                    "entry " + genesis.index() + " is not the first one of cluster " + cluster);
+                    "entry " + genesis.index() + " is not the first log entry of cluster "
+                            + cluster);
         }
         return new BootstrapMessage.Bootstrapped(from, address, cluster, genesis);
     }

@@ -60,7 +60,7 @@ public record HandshakeInfo(
         if (!hello.getTargetDisk().isEmpty()
                 && !hello.getTargetDisk().equals(Uuids.bytes(self.disk()))) {
             throw mismatch("this is " + self
-                    + ", but another disk was expected; was the data directory replaced?");
+                    + ", but another disk id was expected; was the data directory replaced?");
         }
         UUID cluster = cluster();
         if (!hello.getCluster().isEmpty()
@@ -139,9 +139,9 @@ public record HandshakeInfo(
                         ErrorCode.MISMATCH,
                         Advice.of(
                                 "the cluster has feature level " + c.featureLevel()
-                                        + ", but raftd on " + node + " supports only "
+                                        + ", but raftd on " + node + " supports only level "
                                         + featureLevel,
-                                "install the newer release there"));
+                                "upgrade raftd on " + node));
     }
 
     /** Starts a HELLO that identifies this node. The caller adds the purpose and the target. */

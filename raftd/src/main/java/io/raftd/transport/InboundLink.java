@@ -83,7 +83,8 @@ final class InboundLink {
         if (frame.kind() != kind) {
             throw new FrameException(
                     ErrorCode.INVALID,
-                    "unexpected " + frame.kind() + " frame on a connection for " + kind);
+                    "unexpected " + frame.kind() + " frame on a connection for " + kind
+                            + " frames");
         }
         try {
             if (kind == FrameKind.MESSAGE && frame.header().length == 0) {

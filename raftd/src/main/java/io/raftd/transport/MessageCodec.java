@@ -326,7 +326,7 @@ final class MessageCodec {
                 }
                 if (previous != null && e.previousCrc() != previous.crc()) {
                     throw new IllegalArgumentException(
-                            "entry %d expects the previous checksum %08x, but it is %08x"
+                            "entry %d expects its predecessor's checksum to be %08x, not %08x"
                                     .formatted(e.index(), e.previousCrc(), previous.crc()));
                 }
                 entries.add(e);

@@ -70,7 +70,7 @@ final class Relays {
                 }
             }
         }
-        throw new FrameException(ErrorCode.REFUSED, "no member has that address");
+        throw new FrameException(ErrorCode.REFUSED, "no member has the requested address");
     }
 
     /** Holds the client's connection until the target has accepted, and then steps aside. */

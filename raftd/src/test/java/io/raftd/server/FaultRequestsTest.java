@@ -82,7 +82,7 @@ class FaultRequestsTest {
                 .isEqualTo("the request lists the link to n2 twice");
         assertThat(put(server, cutOff("n2").setForceDelayMs(-1), ErrorCode.INVALID)
                         .getMessage())
-                .isEqualTo("the delay of fsyncs is 4294967295ms; the limit is 60000ms");
+                .isEqualTo("the requested delay for fsyncs is 4294967295ms; the limit is 60000ms");
         assertThat(server.injected).isNull();
     }
 

@@ -308,7 +308,7 @@ class CompactionTest {
         assertThat(refused(image))
                 .hasMessageStartingWith("n1/")
                 .hasMessageContaining(" was removed from cluster " + CLUSTER + "; next: to add it"
-                        + " again, empty the data directory and start it")
+                        + " again, empty the data directory and start the node")
                 .hasMessageContaining("raftctl member add");
         assertThat(image.list("log")).hasSize(1);
         assertThatThrownBy(() -> open(new CrashableFiles()).storage().retire())

@@ -280,12 +280,12 @@ class DamageTest {
     void rejectsMissingOrOverlappingSegments() {
         assertThat(refused(changed(f -> f.remove(middle))))
                 .hasMessageStartingWith(d.newest()
-                        + ": offset 0: begins with index 11, but the preceding entries"
+                        + ": offset 0: the segment begins with index 11, but the preceding entries"
                         + " from index 9 onwards are missing");
         assertThat(refused(changed(f -> f.remove(FIRST))))
                 .hasMessageStartingWith(middle
-                        + ": offset 0: begins with index 9, but the preceding entries from"
-                        + " index 1 onwards are missing");
+                        + ": offset 0: the segment begins with index 9, but the preceding entries"
+                        + " from index 1 onwards are missing");
         assertThat(refused(changed(f -> {
                     f.remove(FIRST);
                     f.remove(middle);
@@ -301,8 +301,8 @@ class DamageTest {
                 .append(1, 1000);
         assertThat(refused(changed(f -> f.put(FIRST, longer.files.bytes(FIRST)))))
                 .hasMessageContaining(
-                        "log/00000000000000000009.log: offset 0: begins with index 9, but overlaps"
-                                + " earlier files that end at index 9");
+                        "log/00000000000000000009.log: offset 0: the segment begins with index 9,"
+                                + " but overlaps earlier files that end at index 9");
     }
 
     @Case("S43")
@@ -314,14 +314,14 @@ class DamageTest {
         assertThat(refused(changed(f -> f.put("log/notes.txt", new byte[3]))))
                 .hasMessage("log/notes.txt: offset 0: not a log segment; next: move the file"
                         + " out of the data directory; if it is a renamed log segment,"
-                        + " restore its name instead");
+                        + " restore its original name instead");
         assertThat(refused(changed(f -> f.put("log/99999999999999999999.log", new byte[3]))))
                 .hasMessageStartingWith(
                         "log/99999999999999999999.log: offset 0: not a log segment");
         assertThat(refused(changed(
                         f -> f.put(d.newest(), Arrays.copyOf(f.bytes(d.newest()), 100)))))
                 .hasMessageStartingWith(d.newest()
-                        + ": offset 0: segment header of 4096 bytes is truncated after 100");
+                        + ": offset 0: the segment header is truncated after 100 of 4096 bytes");
         assertThat(refused(changed(f -> f.put(middle, Arrays.copyOf(f.bytes(middle), 4096 + 500)))))
                 .hasMessageStartingWith(
                         middle + ": offset 4096: index 9: record of 20048 bytes is truncated");
@@ -334,7 +334,8 @@ class DamageTest {
         Opened empty = open(changed(f -> f.put(next, new byte[0])));
         assertThat(empty.notes())
                 .containsExactly(
-                        next + ": offset 0: an empty file; its creation was interrupted; removed");
+                        next + ": offset 0: the file is empty because its creation was interrupted;"
+                                + " removed");
         assertThat(all(empty)).isEqualTo(d.log);
         SegmentHeader header = new SegmentHeader(CLUSTER, 17, d.log.get(15).crc(), 1, false, 5);
         Opened headerOnly = open(changed(f -> f.put(next, header.encode())));
@@ -345,8 +346,8 @@ class DamageTest {
         assertThat(temporary.list("log")).hasSize(3);
         assertThat(refused(changed(f -> f.put("log/00000000000000000019.log", new byte[0]))))
                 .hasMessageStartingWith(
-                        "log/00000000000000000019.log: offset 0: begins with index 19, but the"
-                                + " preceding entries from index 17 onwards are missing");
+                        "log/00000000000000000019.log: offset 0: the segment begins with index 19,"
+                                + " but the preceding entries from index 17 onwards are missing");
     }
 
     /** Overwrites a record with a valid copy of the previous record. */
@@ -375,7 +376,7 @@ class DamageTest {
         assertThat(refused(changed(f -> System.arraycopy(
                         other.buffer(), 0, f.bytes(d.newest()), at, other.length()))))
                 .hasMessageStartingWith(d.newest() + ": offset " + (at + other.length())
-                        + ": index 14: found index 14 after record ");
+                        + ": index 14: found index 14 with previous checksum ");
     }
 
     @Test
@@ -386,7 +387,8 @@ class DamageTest {
         assertThat(failure.kind()).isEqualTo(Kind.FOREIGN);
         assertThat(failure)
                 .hasMessageStartingWith(
-                        "log/00000000000000000017.log: offset 0: belongs to cluster 00000000-");
+                        "log/00000000000000000017.log: offset 0: the file belongs to cluster"
+                                + " 00000000-");
     }
 
     @Test

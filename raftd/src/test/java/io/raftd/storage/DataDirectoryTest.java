@@ -65,8 +65,8 @@ class DataDirectoryTest {
                 () -> DataDirectories.open(d.files, "n2", TestDirectory.SMALL, TestRecords.ids(1)));
         assertThat(failure.kind()).isEqualTo(Kind.FOREIGN);
         assertThat(failure)
-                .hasMessageStartingWith("identity: offset 0: belongs to node n1, not n2;"
-                        + " next: start the node on its own");
+                .hasMessageStartingWith("identity: offset 0: the data directory belongs to node n1,"
+                        + " not n2; next: start the node on its own");
     }
 
     @Test
@@ -75,7 +75,8 @@ class DataDirectoryTest {
         assertThat(refused(d.files).kind()).isEqualTo(Kind.CORRUPT);
         d.files.remove(HardStateFile.NAME);
         assertThat(refused(d.files))
-                .hasMessageStartingWith("identity: offset 0: the file is missing, although a log");
+                .hasMessageStartingWith(
+                        "identity: offset 0: the file is missing, although the directory");
         d.files.remove(FIRST);
         assertThat(open(d.files).recovered().cluster()).isNull();
     }

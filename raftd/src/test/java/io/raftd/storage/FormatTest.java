@@ -90,7 +90,7 @@ class FormatTest {
         String whole = text + "crc32c %08x\n".formatted(crc.getValue());
         assertThatThrownBy(() -> Identity.decode(whole.getBytes(US_ASCII)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("marked as removed, but has no cluster id");
+                .hasMessage("the node is marked as removed, but has no cluster id");
     }
 
     @Test
@@ -121,7 +121,7 @@ class FormatTest {
         assertThat(identity.rebuilt()).isEqualTo(new Identity("n1", DISK, CLUSTER));
         assertThat(identity.retired().rebuilding()).isFalse();
         assertThatThrownBy(() -> new Identity("n1", DISK, null).withoutLog())
-                .hasMessage("marked as rebuilding, but not a member of a cluster");
+                .hasMessage("the node is marked as rebuilding, but is not a member of a cluster");
     }
 
     @Test

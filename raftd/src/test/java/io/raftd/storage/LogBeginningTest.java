@@ -152,15 +152,15 @@ class LogBeginningTest {
             assertThat(failure.kind()).isEqualTo(Kind.CORRUPT);
             assertThat(failure)
                     .hasMessageStartingWith(SEVENTH
-                            + ": offset 0: begins with index 7, but the preceding"
+                            + ": offset 0: the segment begins with index 7, but the preceding"
                             + " entries from index "
                             + (index + 1) + " onwards are missing;")
                     .hasMessageContaining("raftctl log rebuild");
         }
         assertThat(refused(changed(image -> remove(image, 1, 4))))
                 .hasMessageStartingWith(SEVENTH
-                        + ": offset 0: begins with index 7, but the preceding entries from"
-                        + " index 1 onwards are missing");
+                        + ": offset 0: the segment begins with index 7, but the preceding entries"
+                        + " from index 1 onwards are missing");
     }
 
     @Case("S43")
@@ -173,7 +173,8 @@ class LogBeginningTest {
                         remove(image, 4, 7);
                     })))
                     .hasMessageStartingWith(
-                            "log/00000000000000000010.log: offset 0: begins with index 10, but the"
+                            "log/00000000000000000010.log: offset 0: the segment begins with index"
+                                    + " 10, but the"
                                     + " preceding entries from index 4 onwards are missing");
         }
     }
@@ -216,7 +217,7 @@ class LogBeginningTest {
             assertReset(
                     changed(image -> put(image, taken)),
                     taken.snapshot(),
-                    "log: ends with index 13, before snapshot (" + index + ",1); started"
+                    "log: the log ends at index 13, before snapshot (" + index + ",1); started"
                             + " a new log after the snapshot");
         }
     }
@@ -231,8 +232,8 @@ class LogBeginningTest {
             assertReset(
                     image,
                     taken.snapshot(),
-                    "log: has the conflicting term 1 at snapshot (" + index + ",2); started"
-                            + " a new log after the snapshot");
+                    "log: the log conflicts with snapshot (" + index + ",2): the entry at that"
+                            + " index has term 1; started a new log after the snapshot");
             assertThat(image.list("log")).hasSize(1);
         }
     }
@@ -262,7 +263,8 @@ class LogBeginningTest {
             StorageFailure failure = refused(changed(image -> put(image, taken)));
             assertThat(failure.kind()).isEqualTo(Kind.CORRUPT);
             assertThat(failure)
-                    .hasMessageMatching("log/\\d{20}\\.log: offset \\d+: record [0-9a-f]{8} of \\("
+                    .hasMessageMatching("log/\\d{20}\\.log: offset \\d+: found checksum [0-9a-f]{8}"
+                            + " for entry \\("
                             + index + ",1\\), but the snapshot at that index expects cafebabe;.*");
         }
     }
@@ -276,7 +278,8 @@ class LogBeginningTest {
                         remove(image, 1, 4);
                     })))
                     .hasMessageStartingWith(SEVENTH
-                            + ": offset 0: follows record %08x of term 1,".formatted(chain));
+                            + ": offset 0: the segment expects the previous record to have"
+                            + " checksum %08x and term 1,".formatted(chain));
         }
     }
 
@@ -297,7 +300,8 @@ class LogBeginningTest {
         }));
         assertThat(failure.kind()).isEqualTo(Kind.FOREIGN);
         assertThat(failure)
-                .hasMessageStartingWith(SEVENTH + ": offset 0: belongs to cluster 00000000-");
+                .hasMessageStartingWith(SEVENTH + ": offset 0: the file belongs to cluster"
+                        + " 00000000-");
     }
 
     @Case("S38")
@@ -343,8 +347,8 @@ class LogBeginningTest {
             Opened opened = open(image);
             assertThat(opened.notes())
                     .hasSize(old)
-                    .allMatch(note -> note.endsWith(": offset 0: left over from the log that was"
-                            + " replaced by 00000000000000000012.log; removed"));
+                    .allMatch(note -> note.endsWith(": offset 0: the segment is left over from an"
+                            + " old log that was replaced by 00000000000000000012.log; removed"));
             checkEmpty(opened, taken.snapshot());
             Opened again = open(image.powerLost());
             assertThat(again.notes()).isEmpty();
@@ -367,8 +371,8 @@ class LogBeginningTest {
                             header.encode(), 0, image.bytes(SEVENTH), 0, SegmentHeader.BYTES);
                 })))
                 .hasMessageStartingWith(SEVENTH
-                        + ": offset 0: begins with index 7, but the preceding entries from"
-                        + " index 4 onwards are missing");
+                        + ": offset 0: the segment begins with index 7, but the preceding entries"
+                        + " from index 4 onwards are missing");
     }
 
     @Test

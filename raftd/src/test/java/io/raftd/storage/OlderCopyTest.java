@@ -60,7 +60,7 @@ class OlderCopyTest {
         assertThat(opened.notes())
                 .singleElement()
                 .asString()
-                .startsWith("log: ends with index 5 and is missing the committed entry (9,1)")
+                .startsWith("log: the log ends at index 5 and is missing the committed entry (9,1)")
                 .contains("does not vote until it has caught up");
     }
 
@@ -142,7 +142,7 @@ class OlderCopyTest {
                 .hasMessageContaining("is missing the committed entry (4,1)")
                 .hasMessageContaining("restore the newest copy of the log")
                 .hasMessageContaining("next: if the cluster has more voters")
-                .hasMessageContaining("delete the file commit");
+                .hasMessageContaining("delete the file named commit");
         assertThat(LogRebuild.find(image).verdict()).isEqualTo(LogRebuild.Verdict.REFUSED);
         assertThat(LogRebuild.find(image, (cluster, node) -> true).verdict())
                 .isEqualTo(LogRebuild.Verdict.READY);

@@ -269,7 +269,8 @@ class SnapshotDirectoryTest extends SnapshotFixture {
         StorageFailure failure = refusedWith(image -> image.put(foreign.file(), foreign.bytes()));
         assertThat(failure.kind()).isEqualTo(Kind.FOREIGN);
         assertThat(failure)
-                .hasMessageStartingWith(foreign.file() + ": offset 0: belongs to cluster 00000000-")
+                .hasMessageStartingWith(foreign.file() + ": offset 0: the file belongs to cluster"
+                        + " 00000000-")
                 .hasMessageContaining("not " + CLUSTER);
         assertThat(refusedWith(image -> image.put(taken(8).file(), taken(9).bytes())))
                 .hasMessageStartingWith(taken(8).file()
@@ -280,7 +281,8 @@ class SnapshotDirectoryTest extends SnapshotFixture {
                     image.put(taken(9).file(), taken(9).bytes());
                 }))
                 .hasMessageStartingWith(
-                        "identity: offset 0: has no cluster id, although a snapshot exists");
+                        "identity: offset 0: the file has no cluster id, although a snapshot"
+                                + " exists");
         assertThat(refusedWith(image -> {
                     image.remove(Identity.FILE);
                     image.remove(HardStateFile.NAME);

@@ -129,7 +129,7 @@ class SnapshotStagingTest extends SnapshotFixture {
         byte[] more = new byte[(int) snapshot.bytes()];
         assertThatThrownBy(() -> snapshots.stage(snapshot, 1, more))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("with 10 of " + snapshot.bytes() + " bytes received");
+                .hasMessageContaining("; 10 of " + snapshot.bytes() + " bytes have arrived");
         for (String digest : new String[] {"", "abc", "../../../../../../../../../../etc/x", "A"}) {
             Snapshot strange = new Snapshot(snapshot.point(), 100, digest);
             assertThatThrownBy(() -> snapshots.stage(strange, 0, new byte[1]))

@@ -37,7 +37,7 @@ class AddressClaimTest {
         assertThat(claim.refusal(0))
                 .asString()
                 .contains(
-                        "n1 lost its disk as a member of cluster " + OTHER, "--join 127.0.0.1:7002")
+                        "n1 is a member of cluster " + OTHER, "--join 127.0.0.1:7002")
                 .contains("--cluster " + SampleMessages.CLUSTER);
     }
 

@@ -57,7 +57,7 @@ class BootstrapCodecTest {
         assertBad(
                 BootstrapCodec.encode(new BootstrapMessage.Bootstrapped(
                         SampleMessages.N1, ADDRESS, new UUID(9, 9), SampleMessages.genesis())),
-                "not the first one of cluster");
+                "not the first log entry of cluster");
         assertBad(
                 BootstrapCodec.encode(new BootstrapMessage.Bootstrapped(
                         SampleMessages.N1,
@@ -65,7 +65,7 @@ class BootstrapCodecTest {
                         SampleMessages.CLUSTER,
                         SampleMessages.entry(
                                 2, 0, Entry.chainSeed(SampleMessages.CLUSTER), new byte[0]))),
-                "entry 2 is not the first one");
+                "entry 2 is not the first log entry");
     }
 
     @Test

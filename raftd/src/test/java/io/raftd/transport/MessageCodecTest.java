@@ -162,7 +162,7 @@ class MessageCodecTest {
                 three);
         Entry other = SampleMessages.entry(14, 7, 1234, new byte[3]);
         assertMisplaced(
-                "entry 14 expects the previous checksum 000004d2",
+                "entry 14 expects its predecessor's checksum to be 000004d2",
                 append(7, 12, 6),
                 List.of(three.get(0), other));
         Entry back = SampleMessages.entry(14, 6, three.get(0).crc(), new byte[3]);

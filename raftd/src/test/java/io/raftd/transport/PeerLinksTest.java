@@ -150,8 +150,8 @@ class PeerLinksTest {
         n1.raise(2);
         n1.connect(n2.member());
         n2.connect(n1.member());
-        String why = "the cluster has feature level 2, but raftd on n2 supports only 1;"
-                + " next: install the newer release there";
+        String why = "the cluster has feature level 2, but raftd on n2 supports only level 1;"
+                + " next: upgrade raftd on n2";
         await().atMost(SOON).untilAsserted(() -> assertThat(n1.problems()).containsExactly(why));
         await().atMost(SOON)
                 .untilAsserted(() ->
@@ -476,7 +476,7 @@ class PeerLinksTest {
         n1.connect(new Member(new ReplicaId("n3", SampleMessages.N2.disk()), address));
         awaitProblem("this is node n2, not n3");
         n1.connect(new Member(new ReplicaId("n2", new UUID(9, 9)), address));
-        awaitProblem("another disk was expected");
+        awaitProblem("another disk id was expected");
     }
 
     @Test

@@ -262,7 +262,7 @@ class SnapshotTest {
         flipped[bytes.length - 60] ^= 1;
         assertDamaged(flipped, "wrong block checksum");
         assertDamaged(Arrays.copyOf(bytes, bytes.length - 1), "is truncated after ");
-        assertDamaged(Arrays.copyOf(bytes, 1), "header of at least 80 bytes is truncated after 1");
+        assertDamaged(Arrays.copyOf(bytes, 1), "truncated after byte 1 of a header of at least 80");
         assertDamaged("hello\n".getBytes(UTF_8), "not a snapshot");
         assertDamaged(new SampleLog(new UUID(3, 3)).records(1), "not a snapshot");
         assertDamaged(

@@ -83,7 +83,8 @@ public final class ArchiveRequests {
         if (now != null && now.lacksSpace() && (before == null || !before.lacksSpace())) {
             log.warn(Advice.join(
                     "the archive is limited to " + Phrases.size(now.spaceBytes())
-                            + ", which is too small to cover " + Phrases.duration(now.wantedMs()),
+                            + ", which is too small to hold " + Phrases.duration(now.wantedMs())
+                            + " of log entries",
                     (now.diskLimits() ? "free disk space" : "raise --keep-log-size")
                             + ", or lower --keep-log"));
         }
@@ -91,7 +92,7 @@ public final class ArchiveRequests {
 
     public void read(Arrival arrival, ArchiveRead wire, NodeStatus.LogPosition position) {
         if (wire.getSnapshot().getOffset() < 0) {
-            throw new IllegalArgumentException("the offset is too large");
+            throw new IllegalArgumentException("the requested snapshot offset is too large");
         }
         long committed = Math.min(position.commitIndex(), position.durableIndex());
         ClientRequest<ClientResponse> pending =

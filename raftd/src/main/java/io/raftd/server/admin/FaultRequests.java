@@ -59,7 +59,7 @@ public final class FaultRequests {
 
     private static long delay(int ms, String what) {
         if (ms < 0 || ms > MAX_DELAY_MS) {
-            throw new IllegalArgumentException("the delay of " + what + " is "
+            throw new IllegalArgumentException("the requested delay for " + what + " is "
                     + Integer.toUnsignedString(ms) + "ms; the limit is " + MAX_DELAY_MS + "ms");
         }
         return ms;

@@ -66,7 +66,7 @@ public final class UploadRequests {
             case PLAN -> Step.PLAN;
             case BEGIN -> Step.BEGIN;
             case CONTINUE -> Step.CONTINUE;
-            case UNRECOGNIZED -> throw ClientResponse.unsupported("step of an upload");
+            case UNRECOGNIZED -> throw ClientResponse.unsupported("upload step");
         };
         ClientRequest<UploadStatus> pending =
                 new ClientRequest<>(arrival, Kind.SNAPSHOT, UploadRequests::uploaded);

@@ -205,7 +205,7 @@ public final class ClientRequest<T> implements Reply<T> {
         deadline = now + timeout();
         String why = sliced
                 ? "the cluster is applying a large write"
-                : "the write is waiting for earlier ones";
+                : "the write is waiting for earlier writes";
         return ClientResponse.of(Response.newBuilder()
                 .setInterim(true)
                 .setMessage(confirmed ? "the node is busy with a large read" : why));

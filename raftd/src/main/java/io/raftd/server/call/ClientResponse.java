@@ -43,10 +43,10 @@ public record ClientResponse(Response.Builder header, ByteString encoded, byte[]
             failed(ErrorCode.BUSY, "too many answers are waiting for clients to read them");
 
     public static final ClientResponse TOO_LATE =
-            failed(ErrorCode.BUSY, "the read has waited too long in the queue, or for memory");
+            failed(ErrorCode.BUSY, "the read timed out while queued or waiting for memory");
 
     public static final ClientResponse BEHIND =
-            failed(ErrorCode.BUSY, "this node has not applied its log yet");
+            failed(ErrorCode.BUSY, "this node has not finished applying its log");
 
     public ClientResponse(Response.Builder header, byte[] body) {
         this(header, ByteString.EMPTY, body);
@@ -238,8 +238,8 @@ public record ClientResponse(Response.Builder header, ByteString encoded, byte[]
             case TOO_LARGE ->
                 failed(
                         ErrorCode.TOO_LARGE,
-                        "the restore exceeds its announced size or the limit of "
-                                + Phrases.size(RestoreStep.MAX_BYTES));
+                        "the data to restore is larger than the client declared, or exceeds the"
+                                + " limit of " + Phrases.size(RestoreStep.MAX_BYTES));
             case INCOMPLETE ->
                 failed(
                         ErrorCode.FAILED,

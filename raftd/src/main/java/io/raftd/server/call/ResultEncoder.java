@@ -111,12 +111,14 @@ public final class ResultEncoder {
                 rejected(
                         ErrorCode.NOT_FOUND,
                         Rejection.Cause.COMPACTED,
-                        "the history begins at revision " + revision);
+                        "the requested revision has been compacted;"
+                                + " the history begins at revision " + revision);
             case FUTURE_REVISION ->
                 rejected(
                         ErrorCode.NOT_FOUND,
                         Rejection.Cause.FUTURE_REVISION,
-                        "the newest revision is " + revision);
+                        "the requested revision is in the future; the newest revision is "
+                                + revision);
             case LEASE_NOT_FOUND ->
                 rejected(
                         ErrorCode.NOT_FOUND,
@@ -177,7 +179,7 @@ public final class ResultEncoder {
                         declined,
                         ErrorCode.REFUSED,
                         "the users and roles would exceed " + Phrases.size(Accounts.MAX_BYTES),
-                        Step.of("delete some"));
+                        Step.of("delete some users or roles"));
             case WRITTEN_TO ->
                 like(
                         declined,

@@ -53,7 +53,7 @@ public final class DiskWarnings {
     /** Reports whether old snapshots can be deleted, if that has changed since the last call. */
     public void observeDeletion(@Nullable String problem) {
         if (problem != null && !deletionFailed) {
-            log.warn(Advice.join(problem, "check the disk, and the permissions of these files"));
+            log.warn(Advice.join(problem, "check the disk and the snapshot files' permissions"));
             recordFault("snapshot_deletion", problem);
         } else if (deletionFailed && problem == null) {
             log.info("the old snapshots have been deleted");

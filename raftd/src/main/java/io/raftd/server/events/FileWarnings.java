@@ -24,7 +24,7 @@ public final class FileWarnings implements LostFiles.Listener {
     public FileWarnings(
             BiConsumer<EventType, Map<String, @Nullable Object>> journal, Path directory) {
         this.journal = journal;
-        keepAway = "keep clean-up jobs and logrotate out of " + directory;
+        keepAway = "exclude " + directory + " from clean-up jobs and logrotate";
     }
 
     @Override
@@ -35,9 +35,10 @@ public final class FileWarnings implements LostFiles.Listener {
             case REWRITING ->
                 warn(
                         lost.text(),
-                        "rewriting the state from memory",
+                        "the node is rewriting its data from memory",
                         "check the disk, and " + keepAway);
-            case STUCK, NEEDS_COMPACTION -> warn(lost.text(), "the next start would fail", doctor);
+            case STUCK, NEEDS_COMPACTION ->
+                warn(lost.text(), "this node would fail to restart", doctor);
             case DIRECTORY, MOVED, DENIED ->
                 warn(lost.text(), "this node is no longer taking part in its cluster", doctor);
         }
@@ -47,8 +48,8 @@ public final class FileWarnings implements LostFiles.Listener {
     public void setAside(List<String> strays) {
         warn(
                 "another program created " + strays.getFirst()
-                        + (strays.size() > 1 ? " and more" : ""),
-                "moved aside, because the node would otherwise refuse to start",
+                        + (strays.size() > 1 ? " and other files" : ""),
+                "the node moves such files aside, because they would prevent it from starting",
                 keepAway);
         recovered();
     }

@@ -184,7 +184,7 @@ public final class SharedEvents implements EventExchange {
         try {
             JournalEvent copy = JournalEvent.parseFrom(bytes);
             if (copy.getDisk().size() != Uuids.BYTES) {
-                throw new IllegalArgumentException("a copied event has no disk id");
+                throw new IllegalArgumentException("an event from another node has no disk id");
             }
             return copy;
         } catch (InvalidProtocolBufferException e) {

@@ -51,7 +51,8 @@ public record MvccRequests(
                     arrival,
                     Rejection.Cause.TOO_MANY_OPERATIONS,
                     "a transaction may have at most " + maxOperations
-                            + " conditions, and the same number of operations in each branch");
+                            + " conditions, and at most " + maxOperations
+                            + " operations in each branch");
             return;
         }
         byte[] duplicate = transaction.duplicateKey();
@@ -232,7 +233,8 @@ public record MvccRequests(
         }
         StoreReader store = services.store().reader();
         if ((op.hasEnable() || op.hasWatch()) && !store.keepsHistory()) {
-            arrival.answer(ClientResponse.failed(ErrorCode.BUSY, "this node has no history yet"));
+            arrival.answer(ClientResponse.failed(
+                    ErrorCode.BUSY, "this node does not keep a revision history yet"));
             return;
         }
         switch (op.getKindCase()) {

@@ -121,9 +121,9 @@ public final class SnapshotFallback {
     /** Says what is damaged, and what replaces it. */
     @Override
     public String toString() {
-        return defect + "; the log"
+        return defect + "; the node recovers its state from the log"
                 + (base.index() == 0 ? "" : " and the snapshot at index " + base.index())
-                + " replace" + (base.index() == 0 ? "s" : "") + " it";
+                + " instead";
     }
 
     /**

@@ -32,12 +32,12 @@ public record Defect(
 
     /** The advice for a node that the cluster has removed. */
     public static final List<Step> REJOIN = List.of(
-            Step.of("to add it again, empty the data directory and start it with --join"),
+            Step.of("to add it again, empty the data directory and start the node with --join"),
             Step.run("member", "add", "ID", "HOST:PORT"));
 
     private static final Step GOOD_COPY = Step.note("or restore the file from a good copy");
     private static final Step NO_COPY =
-            Step.note("never restore an older copy: it is missing acknowledged writes");
+            Step.note("never restore an older copy of the file: it would lack acknowledged writes");
 
     /**
      * The advice for a node that must be replaced. The operator should move the directory rather
@@ -110,12 +110,14 @@ public record Defect(
             return Steps.prose("start the node on its own data directory, or on an empty one");
         }
         if (isArchived()) {
-            return Steps.prose("use another node", "this node does not need the file");
+            return Steps.prose(
+                    "use another node's archive instead",
+                    "this node can keep running without the damaged file");
         }
         if (isMisnamed()) {
             return Steps.prose(
                     "move the file out of the data directory",
-                    "if it is a renamed log segment, restore its name instead");
+                    "if it is a renamed log segment, restore its original name instead");
         }
         return List.of(
                 canBeRebuilt() ? REBUILD : REPLACE, sealed ? GOOD_COPY : NO_COPY, WITHOUT_QUORUM);

@@ -330,7 +330,7 @@ public final class FailStopFiles implements AutoCloseable {
             return "chown the file to the user that raftd runs as";
         }
         return FileProblem.reason(e).contains("Too many open files")
-                ? "allow the process more open files (ulimit -n, or LimitNOFILE= of systemd)"
+                ? "raise the open file limit (ulimit -n, or LimitNOFILE= in the systemd unit)"
                 : "check the disk";
     }
 }

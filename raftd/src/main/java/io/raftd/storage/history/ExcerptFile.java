@@ -131,7 +131,7 @@ record ExcerptFile(long end) {
         ByteBuffer entry = bytes(files, Integer.BYTES + (long) number * ENTRY_BYTES, ENTRY_BYTES);
         Piece piece = new Piece(entry.getLong(), entry.getInt(), entry.getInt());
         if (piece.position < 0 || piece.offset <= 0 || piece.length <= 0) {
-            throw new IOException("the history excerpt is damaged");
+            throw new IOException("an old history file is damaged");
         }
         return piece;
     }

@@ -493,7 +493,7 @@ public final class HistoryDirectory implements HistoryFiles {
         try {
             return end <= older.end() ? end : Math.min(older.end(), older.start(files));
         } catch (IOException e) {
-            warnings.accept("cannot send all of the history: " + FileProblem.reason(e));
+            warnings.accept("cannot send the full revision history: " + FileProblem.reason(e));
             return older.end();
         }
     }
@@ -508,7 +508,7 @@ public final class HistoryDirectory implements HistoryFiles {
             deleteMarks(marked -> marked < index);
             receiver.retainFrom(index);
         } catch (IOException e) {
-            warnings.accept("cannot delete old files of the history: " + FileProblem.reason(e));
+            warnings.accept("cannot delete old history files: " + FileProblem.reason(e));
         }
     }
 }

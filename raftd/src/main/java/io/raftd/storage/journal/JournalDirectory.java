@@ -92,12 +92,12 @@ public final class JournalDirectory implements Journal {
             return begin();
         }
         if (contents.skipped() > 0) {
-            complaints.add(contents.skipped() + " bytes of " + file + " are damaged; skipped");
+            complaints.add("skipped " + contents.skipped() + " damaged bytes in " + file);
         }
         if (contents.end() < contents.size()) {
             files.truncate(file, contents.end());
-            complaints.add("the last " + (contents.size() - contents.end()) + " bytes of " + file
-                    + " are an incomplete event; removed");
+            complaints.add("removed an incomplete event of " + (contents.size() - contents.end())
+                    + " bytes from the end of " + file);
         }
         return new Tail(file, contents.end());
     }

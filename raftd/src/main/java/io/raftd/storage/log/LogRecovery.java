@@ -99,8 +99,9 @@ public final class LogRecovery implements LogVisitor {
         }
         long last = newest().nextIndex() - 1;
         return last < snapshot.index()
-                ? "ends with index " + last + ", before snapshot " + place(snapshot)
-                : "has the conflicting term " + termAtSnapshot + " at snapshot " + place(snapshot);
+                ? "the log ends at index " + last + ", before snapshot " + place(snapshot)
+                : "the log conflicts with snapshot " + place(snapshot)
+                        + ": the entry at that index has term " + termAtSnapshot;
     }
 
     private static String place(SnapshotPoint point) {
@@ -122,10 +123,11 @@ public final class LogRecovery implements LogVisitor {
         if (hint.index() <= covered || committed == hint.index() && obsolete() == null) {
             return null;
         }
-        return "ends with index " + (newest().nextIndex() - 1)
+        return "the log ends at index " + (newest().nextIndex() - 1)
                 + " and is missing the committed entry "
                 + place(hint.index(), hint.term())
-                + ": the log is an older copy, or its end was lost from the disk";
+                + "; either an older copy of the log was restored, or the disk lost the last"
+                + " entries";
     }
 
     /** Returns the newest stored configuration, or null if there is none. */

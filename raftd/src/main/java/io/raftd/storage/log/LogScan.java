@@ -66,7 +66,7 @@ public final class LogScan {
         CoveredGap repair = new CoveredGap(disk, logStart);
         skip(
                 segments.subList(0, repair.segmentsBefore(segments)),
-                "comes before a gap that the snapshot covers");
+                "the segment is not needed, because the snapshot covers it and the gap after it");
         for (int i = 0; i < segments.size(); i++) {
             if (i == 0) {
                 expected = logStart.start(DirectoryLayout.firstIndexOfSegment(segments.getFirst()));
@@ -93,7 +93,7 @@ public final class LogScan {
         if (SegmentHeader.defect(head) == null && beginsAgain(SegmentHeader.decode(head), newest)) {
             skip(
                     segments.subList(0, segments.size() - 1),
-                    "left over from the log that was replaced by " + newest);
+                    "the segment is left over from an old log that was replaced by " + newest);
         }
     }
 
@@ -119,7 +119,10 @@ public final class LogScan {
         @Nullable String gap = gap(DirectoryLayout.firstIndexOfSegment(name));
         if (gap == null && bytes == 0 && newest) {
             visitor.defect(new Defect(
-                    Kind.LEFTOVER, file, 0, "an empty file; its creation was interrupted"));
+                    Kind.LEFTOVER,
+                    file,
+                    0,
+                    "the file is empty because its creation was interrupted"));
             return;
         }
         byte[] head = disk.readAll(file, SegmentHeader.BYTES);
@@ -135,7 +138,7 @@ public final class LogScan {
                     Kind.FOREIGN,
                     file,
                     0,
-                    "belongs to cluster " + header.cluster() + ", not " + cluster));
+                    "the file belongs to cluster " + header.cluster() + ", not " + cluster));
         }
         visitor.segment(header, bytes);
         term = header.previousTerm();
@@ -176,9 +179,11 @@ public final class LogScan {
             return null;
         }
         return first > expected.index()
-                ? "begins with index " + first + ", but the preceding entries from index "
-                        + expected.index() + " onwards are missing"
-                : "begins with index " + first + ", but overlaps earlier files that end at index "
+                ? "the segment begins with index " + first
+                        + ", but the preceding entries from index " + expected.index()
+                        + " onwards are missing"
+                : "the segment begins with index " + first
+                        + ", but overlaps earlier files that end at index "
                         + (expected.index() - 1);
     }
 
@@ -192,8 +197,8 @@ public final class LogScan {
                         || header.previousTerm() != expected.term())) {
             return String.format(
                     Locale.ROOT,
-                    "follows record %08x of term %d,"
-                            + " but the previous record is %08x of term %d",
+                    "the segment expects the previous record to have checksum %08x and term %d,"
+                            + " but that record has checksum %08x and term %d",
                     header.chain(),
                     header.previousTerm(),
                     expected.chain(),
@@ -222,7 +227,8 @@ public final class LogScan {
             if (contradicts(entry)) {
                 String reason = String.format(
                         Locale.ROOT,
-                        "record %08x of %s, but the snapshot at that index expects %08x",
+                        "found checksum %08x for entry %s, but the snapshot at that index expects"
+                                + " %08x",
                         entry.crc(),
                         entry,
                         Objects.requireNonNull(snapshot).chain());
@@ -237,7 +243,8 @@ public final class LogScan {
      * Describes the rest of a segment whose successor begins here, or returns null if it is empty.
      */
     private static @Nullable Defect overlap(String file, SegmentScanner scanner) {
-        String reason = "the next segment replaces this one, starting at index " + scanner.index();
+        String reason = "the entries from index " + scanner.index()
+                + " onwards are superseded by the next segment";
         return scanner.rest().zeros()
                 ? null
                 : new Defect(Kind.LEFTOVER, file, scanner.position(), reason);

@@ -65,7 +65,7 @@ public record SegmentHeader(
     /** Returns why {@code b} is not a valid header, or null if it is valid. */
     public static @Nullable String defect(byte[] b) {
         if (b.length < BYTES) {
-            return "segment header of " + BYTES + " bytes is truncated after " + b.length;
+            return "the segment header is truncated after " + b.length + " of " + BYTES + " bytes";
         }
         ByteBuffer in = ByteBuffer.wrap(b);
         if (in.getLong(0) != MAGIC) {

@@ -47,7 +47,7 @@ public final class SegmentReader {
             }
         }
         if (entries.isEmpty() || entries.getFirst().index() != from) {
-            throw Defect.damage(file, 0, "does not contain the expected index " + from)
+            throw Defect.damage(file, 0, "the segment does not contain the expected index " + from)
                     .failure();
         }
         return entries;

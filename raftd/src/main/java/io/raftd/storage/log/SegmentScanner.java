@@ -128,7 +128,8 @@ public final class SegmentScanner {
         if (e.index() != index || e.previousCrc() != chain) {
             defect = String.format(
                     Locale.ROOT,
-                    "found index %d after record %08x, expected index %d after record %08x",
+                    "found index %d with previous checksum %08x, but expected index %d with"
+                            + " previous checksum %08x",
                     e.index(),
                     e.previousCrc(),
                     index,

@@ -159,8 +159,8 @@ public record LogRebuild(
                 : List.of(Defect.damage(
                         DirectoryLayout.LOG,
                         0,
-                        "ends with index " + lastIndex + " and is missing the committed entry "
-                                + committed));
+                        "the log ends at index " + lastIndex
+                                + " and is missing the committed entry " + committed));
     }
 
     /** Describes damage that a rebuild cannot repair, or returns null if there is none. */

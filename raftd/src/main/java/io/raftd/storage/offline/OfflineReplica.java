@@ -133,7 +133,8 @@ public record OfflineReplica(
             LogScan.run(disk, LogStart.of(cluster, begin), replay);
             boolean hasGrown = replay.last > end.index() && damage.isEmpty();
             if (replay.applied != end.index() || replay.chain != end.chain() || hasGrown) {
-                throw Defect.damage(DirectoryLayout.LOG, 0, "has changed since it was verified")
+                throw Defect.damage(
+                                DirectoryLayout.LOG, 0, "the log has changed since it was verified")
                         .failure();
             }
         }

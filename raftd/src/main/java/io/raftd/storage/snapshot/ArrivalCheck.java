@@ -79,7 +79,7 @@ final class ArrivalCheck {
             while (position < storedBytes) {
                 byte[] block = new byte[(int) Math.min(BLOCK_BYTES, storedBytes - position)];
                 if (file.read(position, ByteBuffer.wrap(block)) < block.length) {
-                    throw new IOException("its file was truncated during the transfer");
+                    throw new IOException("the file was truncated during the transfer");
                 }
                 parsed.update(block);
                 parse.offer(block);

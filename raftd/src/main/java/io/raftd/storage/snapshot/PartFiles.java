@@ -84,7 +84,7 @@ final class PartFiles {
         long here = staged(snapshot);
         if (offset < 0 || offset > here || bytes.length > snapshot.bytes() - offset) {
             throw new IOException(
-                    "unexpected chunk: bytes %d to %d of %s, with %d of %d bytes received"
+                    "unexpected chunk (bytes %d to %d) of %s; %d of %d bytes have arrived so far"
                             .formatted(
                                     offset,
                                     offset + bytes.length,
@@ -122,7 +122,9 @@ final class PartFiles {
         files.create(part);
         if (!reservations.admits(files, DirectoryLayout.SNAPSHOTS, bytes)) {
             throw new NoSpaceException(
-                    part, new IOException("the snapshot needs more than " + Phrases.size(bytes)));
+                    part,
+                    new IOException("the snapshot needs more than " + Phrases.size(bytes)
+                            + " of free disk space"));
         }
     }
 

@@ -337,7 +337,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         meter.begin(SnapshotStep.VERIFYING, snapshot.bytes());
         try {
             if (!new SnapshotReader(input(file)).end().equals(snapshot)) {
-                throw new DamagedSnapshotException(0, "has changed since it was written");
+                throw new DamagedSnapshotException(0, "the file has changed since it was written");
             }
         } catch (IOException e) {
             throw failure(snapshot, e);

@@ -277,7 +277,7 @@ public final class SnapshotReader {
     }
 
     private DamagedSnapshotException cutOff(String what, int after) {
-        return damage(what + " is truncated after " + after);
+        return damage("the file is truncated after byte " + after + " of a " + what);
     }
 
     private DamagedSnapshotException damage(String reason) {

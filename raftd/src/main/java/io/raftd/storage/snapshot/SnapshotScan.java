@@ -135,7 +135,7 @@ public final class SnapshotScan {
                     Kind.FOREIGN,
                     file,
                     0,
-                    "belongs to cluster " + header.cluster() + ", not " + cluster);
+                    "the file belongs to cluster " + header.cluster() + ", not " + cluster);
         }
         return header.file().equals(file)
                 ? null
@@ -148,7 +148,7 @@ public final class SnapshotScan {
         String file = SnapshotHeader.file(snapshot.index(), snapshot.term());
         Loaded loaded = load(file, reader);
         if (!loaded.snapshot.equals(snapshot)) {
-            throw Defect.damage(file, 0, "has changed since it was verified").failure();
+            throw Defect.damage(file, 0, "the file has changed since it was verified").failure();
         }
         return Objects.requireNonNull(loaded.state);
     }
@@ -167,7 +167,7 @@ public final class SnapshotScan {
                 return new Loaded(snapshot, state, in.checksums());
             }
             if (!noted.isSameFile(in.checksums())) {
-                throw new DamagedSnapshotException(0, "has changed since it was verified");
+                throw new DamagedSnapshotException(0, "the file has changed since it was verified");
             }
             return new Loaded(
                     new Snapshot(snapshot.point(), noted.bytes(), noted.digest()), state, null);

@@ -46,7 +46,7 @@ final class UploadedFiles {
         if (offset == 0
                 && !reservations.leavesReserve(
                         files, DirectoryLayout.SNAPSHOTS, snapshot.bytes())) {
-            throw new IOException("storing its " + Phrases.size(snapshot.bytes())
+            throw new IOException("storing " + Phrases.size(snapshot.bytes())
                     + " would use up the disk's reserved space");
         }
         if (offset + bytes.length == snapshot.bytes()) {

@@ -196,7 +196,7 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
                     ctx,
                     HttpRefusal.Kind.DISABLED,
                     http2,
-                    "raftd accepts " + describe(result.getNow()) + ", but serves no HTTP pages");
+                    "raftd accepts " + describe(result.getNow()) + ", but does not serve HTTP");
             return;
         }
         String refusal = gate.admit(ctx.channel(), result.getNow());

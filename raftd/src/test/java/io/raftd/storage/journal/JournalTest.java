@@ -173,7 +173,7 @@ class JournalTest {
                     .endsWith(" event 003");
             assertThat(journal.complaint())
                     .contains((size - 53) + " bytes")
-                    .contains("incomplete event; removed");
+                    .contains("removed an incomplete event");
             assertThat(journal.complaint()).isEmpty();
         }
     }
