@@ -568,7 +568,7 @@ final class Service {
                 }
                 log.warn(Advice.join(
                         Phrases.and(changed) + " changed", "restart raftd to apply the change"));
-                rest = ", but needs a restart for " + Phrases.and(changed);
+                rest = ", but needs a restart to apply the changes to " + Phrases.and(changed);
             }
             noteReload(
                     !tlsProblem.isEmpty(),

@@ -28,8 +28,8 @@ final class CaConstraints {
         String start = Certificates.describe(leaf) + " chains to the CA '";
         for (X509Certificate ca : path.subList(1, path.size())) {
             if (!side.isAllowedBy(ca)) {
-                return start + Certificates.shortName(ca)
-                        + "', which is not allowed to issue TLS " + side + " certificates";
+                return start + Certificates.shortName(ca) + "', which is not allowed to issue TLS "
+                        + side + " certificates";
             }
         }
         String problem = ofAuthority(authority, path.subList(0, path.size() - 1));

@@ -14,8 +14,7 @@ final class DefectReport {
     static void check(Globals globals, Contents contents) {
         for (String leftover : contents.crashLeftovers()) {
             globals.say(leftover);
-            globals.say(
-                    "  This is a harmless leftover from a crash. raftd removes it at startup.");
+            globals.say("  This is a harmless leftover from a crash. raftd removes it at startup.");
         }
         if (contents.damage() != null) {
             throw contents.damage();

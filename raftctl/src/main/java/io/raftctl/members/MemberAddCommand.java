@@ -92,8 +92,7 @@ final class MemberAddCommand extends Verb {
         }
         NodeView member = view.member(id);
         if (member == null) {
-            throw Failure.usage(id
-                            + " is not waiting to join, so you must specify its address")
+            throw Failure.usage(id + " is not waiting to join, so you must specify its address")
                     .withNext(
                             Step.run("member", "add", id, "HOST:PORT"),
                             Step.note("or start the node " + ProbedNode.howToStart(view)));

@@ -55,8 +55,7 @@ class DetachIT extends ScriptedNode {
         assertFailsDetached("RAFTD_JAVA_OPTS=-Xmx1k " + node, 1, "Too small maximum heap");
         assertFailsDetached(
                 node + " --log-file none/log", 2, "there is no directory " + dir + "/none");
-        assertFailsDetached(
-                node + " --log-file n1/identity", 2, "could overwrite the node's data");
+        assertFailsDetached(node + " --log-file n1/identity", 2, "could overwrite the node's data");
         assertFailsDetached(node + " --log-file tmp", 2, "Is a directory");
         assertFailsDetached("ln -s none/log link; " + node + " --log-file link", 2, "No such file");
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

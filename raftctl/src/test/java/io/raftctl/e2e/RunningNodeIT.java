@@ -136,7 +136,7 @@ class RunningNodeIT extends ScriptedNode {
         succeed("sed -i '/^data/s/n1/new/' a.toml; echo 'pid-file = \"new.pid\"' >>a.toml");
 
         assertThat(succeed("cd tmp; raftd status --config ../link").out()).contains("runs as");
-        assertThat(succeed(RELOAD).out()).contains("needs a restart for data");
+        assertThat(succeed(RELOAD).out()).contains("needs a restart to apply the changes to data");
         assertThat(succeed(STOP).out()).startsWith("stopped").endsWith(" on " + dir + "/n1\n");
 
         assertThat(nodes()).isEmpty();

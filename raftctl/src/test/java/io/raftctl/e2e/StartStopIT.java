@@ -65,7 +65,8 @@ class StartStopIT extends ScriptedNode {
         assertThat(succeed(status).out()).startsWith("n1 at " + address + " runs as process");
 
         assertThat(succeed("echo 'heartbeat = \"50ms\"' >a.toml; " + reload).out())
-                .isEqualTo("n1 has reloaded, but needs a restart for heartbeat\n");
+                .isEqualTo(
+                        "n1 has reloaded, but needs a restart to apply the changes to heartbeat\n");
         assertFails("echo 'leader-priority = 500' >a.toml; " + reload, 6, "leader-priority");
         assertFails("echo 'colour = 1' >a.toml; " + reload, 6, "no setting 'colour'");
         assertFails("raftd reload --config a.toml", 6, "no setting 'colour'");

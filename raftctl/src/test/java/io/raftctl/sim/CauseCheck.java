@@ -176,8 +176,7 @@ record CauseCheck(Truth truth, Workstation raftctl) {
 
     private void checkSides(JsonObject split) {
         List<SimNode> earlier = new ArrayList<>();
-        for (String side :
-                text(split, "message").replaceAll(".*: ", "").split(" [|] ", -1)) {
+        for (String side : text(split, "message").replaceAll(".*: ", "").split(" [|] ", -1)) {
             List<SimNode> nodes =
                     Stream.of(side.split(" ", -1)).map(truth.world()::node).toList();
             Violation.unless(

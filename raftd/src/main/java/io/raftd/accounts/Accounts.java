@@ -67,9 +67,8 @@ public final class Accounts {
     public static void checkName(String name) {
         int bytes = name.getBytes(UTF_8).length;
         if (bytes == 0 || bytes > MAX_NAME_BYTES) {
-            throw new IllegalArgumentException(
-                    "the name is " + bytes + " bytes long; it must be 1 to " + MAX_NAME_BYTES
-                            + " bytes");
+            throw new IllegalArgumentException("the name is " + bytes
+                    + " bytes long; it must be 1 to " + MAX_NAME_BYTES + " bytes");
         }
     }
 

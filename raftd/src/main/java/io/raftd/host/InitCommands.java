@@ -193,7 +193,8 @@ public final class InitCommands {
         }
         String problem = process.isGone() ? " exited during the reload" : " did not reload in time";
         return new Outcome(
-                RELOAD_FAILED, Advice.of(process + problem, "check the node's messages").text());
+                RELOAD_FAILED,
+                Advice.of(process + problem, "check the node's messages").text());
     }
 
     private static RunState.@Nullable Reload lastReload(FileChannel lock) throws IOException {

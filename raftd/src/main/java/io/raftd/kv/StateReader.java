@@ -414,8 +414,7 @@ public final class StateReader {
         if (imports) {
             stagedLeases(totals);
         }
-        long staged =
-                within(imports ? 0 : next, next == 0 ? 0 : announced, "staged item count");
+        long staged = within(imports ? 0 : next, next == 0 ? 0 : announced, "staged item count");
         last = LEAST;
         for (long i = 0; i < staged; i++) {
             byte[] key = key();

@@ -55,7 +55,7 @@ final class OwnAddress {
                 Refusal.Reason.NO_LEADER,
                 Advice.of(
                         id + " has no leader: it is running at " + address
-                                + ", but its cluster has it at " + recorded.address(),
+                                + ", but the membership lists it at " + recorded.address(),
                         Step.note("if " + id + " has moved (and was not cloned):")
                                 .command("member", "update", id, address)));
     }

@@ -284,7 +284,7 @@ final class PendingRequests {
                         "no other voter is available to take over",
                         Step.run("status"));
             case IN_PROGRESS ->
-                    new Refusal(Reason.BUSY, "a leadership transfer is already in progress");
+                new Refusal(Reason.BUSY, "a leadership transfer is already in progress");
         };
     }
 

@@ -245,8 +245,8 @@ final class SnapshotCoordinator {
                 refuse(request.reply(), Reason.NOT_FOUND, notHere(request));
             }
         } else if (request.offset() < 0 || request.offset() > snapshot.bytes()) {
-            String message = "byte " + request.offset() + " is outside " + snapshot
-                    + ", which has " + snapshot.bytes() + " bytes";
+            String message = "byte " + request.offset() + " is outside " + snapshot + ", which has "
+                    + snapshot.bytes() + " bytes";
             refuse(request.reply(), Reason.INVALID, message);
         } else if (reads >= MAX_READS) {
             // The reads may wait for a new snapshot, which would then replace this one.

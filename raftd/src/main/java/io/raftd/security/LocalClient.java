@@ -48,8 +48,7 @@ public record LocalClient(@Nullable Path directory, boolean savesBackups) {
             Certificates.checkNode(server.chain().getFirst(), null, host);
             return null;
         } catch (TlsException e) {
-            return e.advice()
-                    .within("raftctl on this machine would reject the node's certificate");
+            return e.advice().within("raftctl on this machine would reject the node's certificate");
         }
     }
 

@@ -65,9 +65,8 @@ public final class Passwords {
     public void hash(String host, String password, Consumer<@Nullable String> then) {
         byte[] bytes = password.getBytes(UTF_8);
         if (bytes.length > MAX_BYTES) {
-            throw new IllegalArgumentException(
-                    "the password is too long: " + bytes.length + " bytes; the limit is "
-                            + MAX_BYTES);
+            throw new IllegalArgumentException("the password is too long: " + bytes.length
+                    + " bytes; the limit is " + MAX_BYTES);
         }
         queue.add(
                 new LoginQueue.Lane(host, ""),

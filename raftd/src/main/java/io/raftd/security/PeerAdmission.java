@@ -55,9 +55,8 @@ public record PeerAdmission(Map<String, String> bootstrap, List<String> join) {
                 ? new TlsException(
                         Certificates.describe(certificate) + " claims to be " + claimedId
                                 + ", a node that " + self.node() + " does not know",
-                        Step.note(
-                                "if the certificate belongs to a node, assign it the role admin"
-                                        + " under [roles] on " + self.node()))
+                        Step.note("if the certificate belongs to a node, assign it the role admin"
+                                + " under [roles] on " + self.node()))
                 : Certificates.wrongNode(certificate, claimedId, hosts.getFirst());
     }
 

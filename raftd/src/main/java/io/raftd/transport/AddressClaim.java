@@ -99,7 +99,8 @@ public final class AddressClaim {
         if (cluster.equals(parent)) {
             refusal = Advice.of(
                     self.self().node() + " was restored into a new cluster, but the old cluster "
-                            + cluster + " still has a leader and lists " + self.self().node()
+                            + cluster + " still has a leader and lists "
+                            + self.self().node()
                             + " as a member",
                     "to rejoin the old cluster, check that it is working, stop "
                             + self.self().node()

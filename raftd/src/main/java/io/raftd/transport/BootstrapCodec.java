@@ -120,9 +120,8 @@ final class BootstrapCodec {
             throw new IllegalArgumentException("more than one entry in a bootstrap message");
         }
         if (genesis.index() != 1 || genesis.previousCrc() != Entry.chainSeed(cluster)) {
-            throw new IllegalArgumentException(
-                    "entry " + genesis.index() + " is not the first log entry of cluster "
-                            + cluster);
+            throw new IllegalArgumentException("entry " + genesis.index()
+                    + " is not the first log entry of cluster " + cluster);
         }
         return new BootstrapMessage.Bootstrapped(from, address, cluster, genesis);
     }

@@ -60,7 +60,8 @@ final class Relays {
     private Member member(String address) throws FrameException {
         NodeStatus now = listener.local.status().get();
         if (now.isAtUnrecordedAddress()) {
-            throw new FrameException(ErrorCode.REFUSED, "its cluster has it at another address");
+            throw new FrameException(
+                    ErrorCode.REFUSED, "the membership lists this node at another address");
         }
         Configuration members = now.membership().configuration();
         if (members != null) {

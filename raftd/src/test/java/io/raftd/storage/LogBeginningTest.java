@@ -300,8 +300,8 @@ class LogBeginningTest {
         }));
         assertThat(failure.kind()).isEqualTo(Kind.FOREIGN);
         assertThat(failure)
-                .hasMessageStartingWith(SEVENTH + ": offset 0: the file belongs to cluster"
-                        + " 00000000-");
+                .hasMessageStartingWith(
+                        SEVENTH + ": offset 0: the file belongs to cluster" + " 00000000-");
     }
 
     @Case("S38")

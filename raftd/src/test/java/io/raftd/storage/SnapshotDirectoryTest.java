@@ -269,8 +269,8 @@ class SnapshotDirectoryTest extends SnapshotFixture {
         StorageFailure failure = refusedWith(image -> image.put(foreign.file(), foreign.bytes()));
         assertThat(failure.kind()).isEqualTo(Kind.FOREIGN);
         assertThat(failure)
-                .hasMessageStartingWith(foreign.file() + ": offset 0: the file belongs to cluster"
-                        + " 00000000-")
+                .hasMessageStartingWith(
+                        foreign.file() + ": offset 0: the file belongs to cluster" + " 00000000-")
                 .hasMessageContaining("not " + CLUSTER);
         assertThat(refusedWith(image -> image.put(taken(8).file(), taken(9).bytes())))
                 .hasMessageStartingWith(taken(8).file()

@@ -36,8 +36,7 @@ class AddressClaimTest {
                 .isTrue();
         assertThat(claim.refusal(0))
                 .asString()
-                .contains(
-                        "n1 is a member of cluster " + OTHER, "--join 127.0.0.1:7002")
+                .contains("n1 is a member of cluster " + OTHER, "--join 127.0.0.1:7002")
                 .contains("--cluster " + SampleMessages.CLUSTER);
     }
 

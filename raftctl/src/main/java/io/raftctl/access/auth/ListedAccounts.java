@@ -53,13 +53,12 @@ record ListedAccounts(AccountList list) {
     AccountList.Role storedRole(String name) {
         checkRole(name);
         return findStoredRole(name)
-                .orElseThrow(
-                        () -> new Failure(
-                                        ErrorCode.REFUSED,
-                                        "the role '" + name + "' is built in, and cannot be"
-                                                + " changed or deleted")
-                                .withNext(Step.of("add a role of your own:")
-                                        .command("role", "add", "NAME")));
+                .orElseThrow(() -> new Failure(
+                                ErrorCode.REFUSED,
+                                "the role '" + name + "' is built in, and cannot be"
+                                        + " changed or deleted")
+                        .withNext(
+                                Step.of("add a role of your own:").command("role", "add", "NAME")));
     }
 
     void checkRole(String name) {

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class ContextAddCommand extends Verb {
     private final Value<String> name =
             syntax.text("NAME", "name of the new context").required();
-    private final Flag production =
-            syntax.flag("--production", "require typing the context's name to confirm a dangerous"
-                    + " command");
+    private final Flag production = syntax.flag(
+            "--production",
+            "require typing the context's name to confirm a dangerous" + " command");
     private final Flag force = syntax.flag("--force", """
             replace an existing context; replacing a production context requires confirmation
             """);

@@ -91,8 +91,8 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
                         ErrorCode.REFUSED,
                         "etcd is at revision " + etcdRevision
                                 + ", which is lower than raftd's revision " + source.revision())
-                .withDetails(List.of("watches that resume from a raftd revision would miss"
-                        + " changes"))
+                .withDetails(List.of(
+                        "watches that resume from a raftd revision would miss" + " changes"))
                 .withNext(
                         Step.of("back up etcd: etcdctl snapshot save etcd.db"),
                         Step.of("restore each member with: etcdutl snapshot restore etcd.db"

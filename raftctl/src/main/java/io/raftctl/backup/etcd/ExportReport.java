@@ -39,8 +39,8 @@ record ExportReport(
     @Override
     public void text(TextPage page) {
         if (dryRun) {
-            page.line("Compared etcd with revision " + revision
-                    + " of raftd; nothing was exported");
+            page.line(
+                    "Compared etcd with revision " + revision + " of raftd; nothing was exported");
             before.lines().forEach(page::line);
             return;
         }

@@ -40,8 +40,9 @@ final class ImportEtcdCommand extends Verb {
                     "--prefix PREFIX", "merge only the keys with this prefix")
             .narrowing()
             .orElse("");
-    private final Flag merge =
-            syntax.flag("--merge", "merge even if an exact copy is possible, and keep everything"
+    private final Flag merge = syntax.flag(
+            "--merge",
+            "merge even if an exact copy is possible, and keep everything"
                     + " that exists only in raftd");
     private final Flag insecure = SharedOptions.insecure(syntax);
     private final Flag force = syntax.flag("--force", """

@@ -44,8 +44,8 @@ record ImportReport(
     @Override
     public void text(TextPage page) {
         if (dryRun) {
-            page.line("Compared raftd with revision " + revision
-                    + " of etcd; nothing was imported");
+            page.line(
+                    "Compared raftd with revision " + revision + " of etcd; nothing was imported");
         } else if (written == 0 && !method.exact && !changes) {
             page.line("unchanged");
             return;

@@ -93,8 +93,8 @@ final class AccountCopy {
                 }
                 return restore.apply(admin);
             } catch (Failure e) {
-                throw e.then(Step.note(
-                        "the cluster now has the backup's users; log in as one of them"
+                throw e.then(
+                        Step.note("the cluster now has the backup's users; log in as one of them"
                                 + " with --user"));
             } finally {
                 deleteTemporaryUser(admin);

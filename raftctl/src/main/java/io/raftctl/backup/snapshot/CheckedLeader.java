@@ -83,8 +83,7 @@ final class CheckedLeader {
         String doubt = doubt(view);
         return doubt == null
                 ? null
-                : "The data on the leader " + name + doubt
-                        + ", so the leader's data may be wrong.";
+                : "The data on the leader " + name + doubt + ", so the leader's data may be wrong.";
     }
 
     private ClusterView awaitLeader() {

@@ -100,7 +100,7 @@ final class OfflineRestore {
         Endpoint address = Endpoint.parseStored(Endpoint.parse(args.listen).toString());
         if (WILDCARDS.contains(address.host())) {
             throw Failure.usage("--listen " + address
-                    + " is a wildcard address, which other nodes cannot connect to")
+                            + " is a wildcard address, which other nodes cannot connect to")
                     .withNext("use the name or IP address of this host");
         }
         return address.toString();

@@ -193,9 +193,8 @@ final class RestorePass {
             lines.add("Not restored (locks or expired keys): " + source.skipped());
         }
         if (leftAlone.count() > 0) {
-            lines.add(
-                    "Left unchanged (expiring keys that a client may still be using): "
-                            + leftAlone);
+            lines.add("Left unchanged (expiring keys that a client may still be using): "
+                    + leftAlone);
         }
         return lines;
     }

@@ -66,9 +66,8 @@ public final class ChildCommand {
                                     + Phrases.and(lacking))
                     .withDetails(List.of(
                             "raftctl would be unable to stop all of the command's processes"))
-                    .withNext(
-                            "use a Linux machine that has either busybox, or coreutils, grep and"
-                                    + " util-linux")
+                    .withNext("use a Linux machine that has either busybox, or coreutils, grep and"
+                            + " util-linux")
                     .withExit(CommandExit.CANNOT_EXECUTE);
         }
         Subreaper.prepare();

@@ -56,9 +56,7 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
                 .toList();
         if (!full.isEmpty()) {
             return List.of(Step.manual(
-                            ManualAction.FREE_DISK,
-                            "free disk space on " + Phrases.and(full),
-                            full)
+                            ManualAction.FREE_DISK, "free disk space on " + Phrases.and(full), full)
                     .thenRun("wait", "leader"));
         }
         List<NodeView> waiting = view.nodes().stream()

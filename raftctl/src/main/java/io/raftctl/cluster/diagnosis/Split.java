@@ -140,8 +140,8 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
         }
         List<String> all = LinkFindings.names(sides.stream().flatMap(List::stream));
         if (across.stream().anyMatch(link -> link.kind() == LinkFailure.INJECTED)) {
-            steps.add(Step.manual(
-                    ManualAction.MEND_LINK, "remove the injected network faults", all));
+            steps.add(
+                    Step.manual(ManualAction.MEND_LINK, "remove the injected network faults", all));
             steps.add(HEAL);
         } else {
             steps.add(Step.manual(
@@ -151,8 +151,8 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
         return Finding.of(
                         FindingCode.NETWORK_SPLIT,
                         all,
-                        "network split" + (ms == 0 ? "" : " for " + Phrases.duration(ms))
-                                + ": " + String.join(" | ", labels),
+                        "network split" + (ms == 0 ? "" : " for " + Phrases.duration(ms)) + ": "
+                                + String.join(" | ", labels),
                         Step.run("status", "-o", "wide"))
                 .startingWithAWord()
                 .advising(steps)

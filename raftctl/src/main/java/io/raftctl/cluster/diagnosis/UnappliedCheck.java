@@ -32,7 +32,7 @@ final class UnappliedCheck implements Rule {
         return Finding.of(
                         FindingCode.RESTART_PENDING,
                         node,
-                        node + " needs a restart for " + Phrases.and(settings),
+                        node + " needs a restart to apply the changes to " + Phrases.and(settings),
                         Step.run("member", "can-stop", node))
                 .advising(List.of(
                         Step.note("The configuration has changed in a way that a reload cannot"

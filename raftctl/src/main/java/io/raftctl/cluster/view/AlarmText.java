@@ -93,8 +93,7 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                                 + " files on " + id));
             case CERTIFICATE_UNUSABLE ->
                 List.of(
-                        Step.of("copy the certificate, key and CA files to " + id
-                                        + " again, then:")
+                        Step.of("copy the certificate, key and CA files to " + id + " again, then:")
                                 .command("health"),
                         Step.note(noRestart));
             case ACCEPTS_PLAIN ->

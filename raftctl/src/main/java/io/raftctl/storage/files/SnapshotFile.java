@@ -220,7 +220,7 @@ public final class SnapshotFile {
                 throw damaged(name, e);
             }
             throw new DamageException(
-                    name + " is not a backup, or must be uncompressed first",
+                    name + " is not a backup, or is encrypted or compressed",
                     damaged(name, e).details(),
                     "decrypt or decompress the file first; raftctl can decompress only gzip");
         }

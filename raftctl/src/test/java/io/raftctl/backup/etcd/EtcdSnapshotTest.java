@@ -176,8 +176,7 @@ class EtcdSnapshotTest {
         assertDamaged(withFirstBranch(page -> page.putLong(24, page.getLong(0))), "used twice");
         assertDamaged(withFirstBranch(page -> page.putLong(40, page.getLong(24))), "used twice");
         assertDamaged(
-                withFirstBranch(page -> page.putLong(24, 1L << 52)),
-                "not a valid B+tree page");
+                withFirstBranch(page -> page.putLong(24, 1L << 52)), "not a valid B+tree page");
         assertDamaged(withFirstBranch(page -> page.putInt(12, -1)), "is not valid");
         assertDamaged(withFirstBranch(page -> page.putShort(10, (short) -1)), "beyond its page");
         assertDamaged(withFirstBranch(page -> page.putShort(10, (short) 2)), "at the wrong offset");

@@ -371,8 +371,7 @@ class RecoverCommandTest {
         Map<String, Integer> before = content(n1);
         Result result = apply(plan, n1, "--yes");
         assertThat(result.exit()).as("%s", result).isZero();
-        assertThat(result.err())
-                .contains("n1 will become the only member", "up to index 40");
+        assertThat(result.err()).contains("n1 will become the only member", "up to index 40");
         assertThat(result.out())
                 .contains(
                         "  next: raftd --id n1 --listen 127.0.0.1:7001 --data " + n1,

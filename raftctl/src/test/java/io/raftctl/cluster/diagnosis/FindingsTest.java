@@ -114,7 +114,7 @@ class FindingsTest {
                 .contains(FindingCode.RESTART_PENDING, FindingCode.RISKY_FILE_SYSTEM);
         assertThat(assessment.warnings())
                 .extracting(Cause::message)
-                .containsExactly("n2 needs a restart for heartbeat");
+                .containsExactly("n2 needs a restart to apply the changes to heartbeat");
     }
 
     @Test

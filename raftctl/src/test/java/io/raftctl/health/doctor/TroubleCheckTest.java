@@ -96,7 +96,7 @@ class TroubleCheckTest {
     void namesTheSettingsThatNeedARestart() {
         fixture.node("n2", status -> status.addNeedsRestart("heartbeat"));
         assertThat(fixture.finding(FindingCode.RESTART_PENDING).message())
-                .isEqualTo("n2 needs a restart for heartbeat");
+                .isEqualTo("n2 needs a restart to apply the changes to heartbeat");
     }
 
     @Test

@@ -52,9 +52,8 @@ class ReadLeaseCommandTest {
         assertThat(on.exit()).as(on.err()).isZero();
         assertThat(on.err()).isEmpty();
         assertThat(on.out())
-                .isEqualTo(
-                        "The read lease is on: 1 s; allowing for 1% clock drift,"
-                                + " the leader trusts it for 990 ms\n");
+                .isEqualTo("The read lease is on: 1 s; allowing for 1% clock drift,"
+                        + " the leader trusts it for 990 ms\n");
         assertThat(cluster.changes())
                 .extracting(change -> change.getSetLease().getLease())
                 .containsExactly(wire(1000, 10_000));

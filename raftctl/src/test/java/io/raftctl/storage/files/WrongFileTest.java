@@ -64,7 +64,7 @@ class WrongFileTest {
             Cli.Result result =
                     cluster.cli().stdin(HexFormat.of().parseHex(start)).run(line.split(" "));
             assertThat(result.exit()).isEqualTo(9);
-            assertThat(result.err()).contains("is not a backup, or must be uncompressed first");
+            assertThat(result.err()).contains("is not a backup, or is encrypted or compressed");
         }
     }
 

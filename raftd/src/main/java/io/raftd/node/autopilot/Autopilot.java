@@ -340,8 +340,7 @@ public final class Autopilot {
                 record(
                         task.node(),
                         task.action(),
-                        task.reason()
-                                + "; leadership was lost before the change was committed");
+                        task.reason() + "; leadership was lost before the change was committed");
             }
         }
     }

@@ -195,8 +195,8 @@ record Rules(
                         || applicant.aloneMs() >= SILENCE_MS
                 ? null
                 : task.waiting(
-                        Phrases.duration(SILENCE_MS) + " must pass first, in case "
-                                + leader.node() + " already belongs to another cluster",
+                        Phrases.duration(SILENCE_MS) + " must pass first, in case " + leader.node()
+                                + " already belongs to another cluster",
                         SILENCE_MS - applicant.aloneMs());
     }
 
@@ -210,9 +210,8 @@ record Rules(
         Member rival = applicant.rival();
         return rival == null
                 ? null
-                : task.blocked(
-                        "another process is running as " + applicant.id() + " at "
-                                + rival.address());
+                : task.blocked("another process is running as " + applicant.id() + " at "
+                        + rival.address());
     }
 
     private static @Nullable Task notAlone(Task task, Applicant applicant, String predecessor) {

@@ -225,7 +225,9 @@ public final class EventJournal implements Consumer<Event> {
             append(event);
             String complaint = journal.complaint();
             if (failing || !complaint.isEmpty()) {
-                log.warn("the event journal is writable again; {}", complaint);
+                log.warn(
+                        "the event journal is writable again{}",
+                        complaint.isEmpty() ? "" : "; " + complaint);
             }
             failing = false;
         } catch (IOException e) {

@@ -148,7 +148,8 @@ public final class SnapshotScan {
         String file = SnapshotHeader.file(snapshot.index(), snapshot.term());
         Loaded loaded = load(file, reader);
         if (!loaded.snapshot.equals(snapshot)) {
-            throw Defect.damage(file, 0, "the file has changed since it was verified").failure();
+            throw Defect.damage(file, 0, "the file has changed since it was verified")
+                    .failure();
         }
         return Objects.requireNonNull(loaded.state);
     }
