@@ -167,7 +167,8 @@ public final class NodeTls {
             throw new TlsException(
                     Certificates.describe(leaf) + " has only the role " + role
                             + ", but a node needs the role admin",
-                    Step.note("if it belongs to a node, assign it that role under [roles] on "
+                    Step.note("if this is a node's certificate, give the certificate the admin"
+                            + " role in the [roles] section of the configuration of "
                             + certificate.node()));
         }
     }
