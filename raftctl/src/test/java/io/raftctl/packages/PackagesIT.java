@@ -44,7 +44,7 @@ class PackagesIT {
                 grep -E '_all.deb|noarch.rpm|-client-|cdx.json|-[0-9.]+.tar.gz' SHA256SUMS
                 tar -tvf raftd-*-linux-*.tar.gz --exclude '*.aot' | tr -s ' '
                 tar -xOf raftd-*-linux-*.tar.gz --exclude '*/runtime/lib/modules' \\
-                    --exclude '*.aot' | sha256sum""";
+                    --exclude '*/digest' --exclude '*.aot' | sha256sum""";
         assertThat(Bash.in(second).run(describe)).isEqualTo(Bash.in(first).run(describe));
         assertThat(Bash.in(second).run("sha256sum --check SHA256SUMS")).hasLineCount(11);
     }

@@ -86,7 +86,7 @@ class CertificateRuleTest {
         assertThat(policy.nearMisses(read("laptop")).values())
                 .singleElement()
                 .asString()
-                .contains("does not match", "write \"laptop\"");
+                .contains("does not match", "change the rule to \"laptop\"");
         assertThat(policy.nearMisses(read("ca"))).isEmpty();
     }
 
