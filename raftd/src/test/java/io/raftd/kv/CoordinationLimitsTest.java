@@ -96,6 +96,19 @@ class CoordinationLimitsTest {
     }
 
     @Test
+    void roundOfExpiriesEndsAtItsLimitOfKeys() {
+        for (int lease = 1; lease <= 300; lease++) {
+            apply(new Grant(lease, 1));
+            for (String key : List.of("a" + lease, "b" + lease)) {
+                apply(unconditional(
+                        new TransactionOp.Put(bytes(key), new byte[0], Expiry.LEASE, lease, false)));
+            }
+        }
+        assertThat(store.expiries(1000, 600)).hasSize(2);
+        assertThat(store.expiries(1000, 512)).hasSize(1);
+    }
+
+    @Test
     void hugeDeleteIsCompleteButItsAnswersAreBounded() {
         for (int i = 0; i < 17; i++) {
             apply(unconditional(put("k" + i, 1 << 20)));
