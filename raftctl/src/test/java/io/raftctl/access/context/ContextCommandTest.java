@@ -173,7 +173,7 @@ class ContextCommandTest {
                 "a -e b:x | 2 | --endpoints",
                 "a -e b:2 --user al:secret | 2 | cannot store a password",
                 "a -e b:2 --user al --password-file - | 2 | not a regular file",
-                "a -e b:2 --password-file x | 2 | no user",
+                "a -e b:2 --password-file x | 2 | without a user name",
                 "a -e b:2 --cert x | 2 | --key is missing",
                 "a -e b:2 --tls nowhere | 8 | nowhere"
             })
@@ -283,7 +283,7 @@ class ContextCommandTest {
     void misspelledBooleanGetsItsSpelling(String typed, String meant) throws IOException {
         Files.writeString(file(), "[contexts.a]\nendpoints = 'a:1'\nproduction = " + typed);
         assertThat(run("context show").err())
-                .contains("next: write " + meant + " if")
+                .contains("next: write " + meant + " for a boolean")
                 .doesNotContain("needs quotes");
     }
 

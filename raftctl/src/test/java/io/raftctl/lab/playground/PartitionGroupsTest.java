@@ -80,7 +80,7 @@ class PartitionGroupsTest {
                 "2 | partition n1,n2 n2 | n2 is named twice",
                 "2 | partition n1, n2 | has an empty node id",
                 "2 | partition n1,,n2 | has an empty node id",
-                "2 | partition n1,n2,n3,n4 | all nodes are in one group",
+                "2 | partition n1,n2,n3,n4 | but all nodes are in one",
                 "7 | partition n1 n5 | no node 'n5'",
                 "6 | partition n1 | no node is running",
                 "6 | heal | no node is running",
