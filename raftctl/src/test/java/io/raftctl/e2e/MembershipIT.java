@@ -122,7 +122,7 @@ class MembershipIT {
      */
     private void readWithLease(BackgroundWriter writer) {
         Ended on = daemons.succeed("read-lease", "on");
-        assertThat(on.out()).contains("the leader trusts it for 990 ms");
+        assertThat(on.out()).contains("990 ms after allowing for 1% clock drift");
         assertThat(daemons.succeed("read-lease", "on").out()).isEqualTo("unchanged\n");
         assertThat(daemons.inside("events", "--type", "config_changed").out())
                 .contains("; read lease 1 s");

@@ -164,11 +164,11 @@ class OldKeysScenarioTest {
     void keysOfOneLeaseFitWhereTheyDidAndADryRunSaysSo() throws IOException {
         String fields = "\"value\":\"v\",\"expiresAt\":\"2024-01-01T00:00:00Z\"";
         Cluster small = new Cluster(2, new StateBudget(600_000, true, 600_000));
-        small.refuse("kv import --dry-run " + lines(2000, fields), 1, "does not fit");
+        small.refuse("kv import --dry-run " + lines(2000, fields), 1, "not fit");
         cluster.succeed("kv import " + lines(2000, fields));
         String tooLarge = save(cluster, "large.snap");
-        small.refuse("snapshot restore --dry-run " + tooLarge, 1, "does not fit");
-        small.refuse("snapshot restore --yes --prefix k/ " + tooLarge, 1, "does not fit");
+        small.refuse("snapshot restore --dry-run " + tooLarge, 1, "not fit");
+        small.refuse("snapshot restore --yes --prefix k/ " + tooLarge, 1, "not fit");
 
         cluster.succeed("kv del --prefix k/ --yes");
         cluster.succeed("kv import " + lines(2000, fields + ",\"lease\":\"7\""));

@@ -100,8 +100,8 @@ class CoordinationLimitsTest {
         for (int lease = 1; lease <= 300; lease++) {
             apply(new Grant(lease, 1));
             for (String key : List.of("a" + lease, "b" + lease)) {
-                apply(unconditional(
-                        new TransactionOp.Put(bytes(key), new byte[0], Expiry.LEASE, lease, false)));
+                apply(unconditional(new TransactionOp.Put(
+                        bytes(key), new byte[0], Expiry.LEASE, lease, false)));
             }
         }
         assertThat(store.expiries(1000, 600)).hasSize(2);

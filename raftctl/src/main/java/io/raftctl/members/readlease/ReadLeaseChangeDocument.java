@@ -27,10 +27,9 @@ record ReadLeaseChangeDocument(boolean dryRun, @Nullable Lease before, MembersCh
     private static String describe(@Nullable Lease lease) {
         return lease == null
                 ? "off: each linearizable read needs a quorum"
-                : "on: " + ReadLeaseTerms.duration(lease.durationMs()) + "; allowing for "
-                        + ReadLeaseTerms.percentage(lease.maxDriftPpm())
-                        + " clock drift, the leader trusts it for "
-                        + ReadLeaseTerms.duration(lease.trustedMs());
+                : "on: " + ReadLeaseTerms.duration(lease.durationMs()) + ", or "
+                        + ReadLeaseTerms.duration(lease.trustedMs()) + " after allowing for "
+                        + ReadLeaseTerms.percentage(lease.maxDriftPpm()) + " clock drift";
     }
 
     private @Nullable Lease lease() {

@@ -52,8 +52,8 @@ class ReadLeaseCommandTest {
         assertThat(on.exit()).as(on.err()).isZero();
         assertThat(on.err()).isEmpty();
         assertThat(on.out())
-                .isEqualTo("The read lease is on: 1 s; allowing for 1% clock drift,"
-                        + " the leader trusts it for 990 ms\n");
+                .isEqualTo(
+                        "The read lease is on: 1 s, or 990 ms after allowing for 1% clock drift\n");
         assertThat(cluster.changes())
                 .extracting(change -> change.getSetLease().getLease())
                 .containsExactly(wire(1000, 10_000));
@@ -69,7 +69,7 @@ class ReadLeaseCommandTest {
     void setsDurationAndDrift(String duration, String drift, long ms, long ppm, String trusted) {
         Result on = lease("on", "--duration", duration, "--max-drift", drift);
         assertThat(on.exit()).as(on.err()).isZero();
-        assertThat(on.out()).contains(drift + " clock drift, the leader trusts it for " + trusted);
+        assertThat(on.out()).contains(trusted + " after allowing for " + drift + " clock drift");
         assertThat(on.out().lines())
                 .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
         assertThat(cluster.changes().get(0).getSetLease().getLease()).isEqualTo(wire(ms, ppm));
@@ -115,7 +115,7 @@ class ReadLeaseCommandTest {
         assertThat(lease("on", "--duration", "1000ms", "--max-drift", "1.00%").out())
                 .isEqualTo("unchanged\n");
         assertThat(lease("on", "--max-drift", "2%").out())
-                .startsWith("The read lease is on: 1 s; allowing for 2%");
+                .startsWith("The read lease is on: 1 s, or 980 ms after allowing for 2%");
         assertThat(lease("on", "--max-drift", "2%", "--dry-run", "-o", "json").out())
                 .isEqualTo("{\"schema\":1,\"changed\":false,\"dryRun\":true,"
                         + "\"wouldChange\":false,\"configIndex\":21,"
