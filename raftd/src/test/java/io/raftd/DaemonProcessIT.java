@@ -247,7 +247,7 @@ class DaemonProcessIT {
         DaemonProcess empty =
                 start("--id=n1", "--listen=127.0.0.1:" + port, "--data=" + directory.resolve("e"));
         assertThat(empty.exitCode()).isEqualTo(2);
-        assertThat(empty.err()).contains("is empty\n  next: --bootstrap", "or --join");
+        assertThat(empty.err()).contains("is empty\n  next: use --bootstrap", "or --join");
         Path file = Files.writeString(directory.resolve("file"), "");
         DaemonProcess noDirectory = start(
                 "--id=n1", "--listen=127.0.0.1:" + port, "--data=" + file, "--join=127.0.0.1:1");

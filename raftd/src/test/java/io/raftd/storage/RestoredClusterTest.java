@@ -172,7 +172,9 @@ class RestoredClusterTest {
             assertThat(opened.recovered().snapshot()).as(when).isNull();
         } catch (StorageFailure refused) {
             assertThat(refused.kind()).as(when).isEqualTo(StorageFailure.Kind.CORRUPT);
-            assertThat(refused).as(when).hasMessageContaining("identity: offset 0: missing");
+            assertThat(refused)
+                    .as(when)
+                    .hasMessageContaining("identity: offset 0: the file is missing");
         }
     }
 
