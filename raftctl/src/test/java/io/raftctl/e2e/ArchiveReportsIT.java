@@ -29,7 +29,10 @@ class ArchiveReportsIT {
         cluster.inside("snapshot", "take");
         await().atMost(ProcessCluster.BOUND)
                 .untilAsserted(() -> assertThat(cluster.succeed("doctor").out())
-                        .contains("REACH_SHORT", "is limited to 1 MiB", "raise raftd's --keep-log-size"));
+                        .contains(
+                                "REACH_SHORT",
+                                "is limited to 1 MiB",
+                                "raise raftd's --keep-log-size"));
 
         Globals globals =
                 new Cli().with("RAFTCTL_ENDPOINTS", cluster.endpoints()).globals();

@@ -74,7 +74,7 @@ class HabitsIT {
         assertThat(out("snapshot inspect " + backups)).contains("n2");
 
         String before = out("log show");
-        assertThat(out("snapshot install --node n2 --force --dry-run")).contains("n2 replaces");
+        assertThat(out("snapshot install --node n2 --force --dry-run")).contains("n2 will replace");
         assertThat(out("log show")).isEqualTo(before);
         assertThat(out("snapshot install n1 --dry-run")).contains("unchanged");
         assertThat(daemons.inside("snapshot", "install", "n1", "--force", "--dry-run")

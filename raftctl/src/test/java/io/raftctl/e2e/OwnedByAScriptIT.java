@@ -137,7 +137,7 @@ class OwnedByAScriptIT extends ScriptedNode {
     void restartMovesNoNodeToAnotherDirectory() {
         String byFile = restart.replace("--data n1", "--config a.toml");
         succeed("echo 'data = \"n1\"' >a.toml; " + byFile);
-        assertFails("echo 'data = \"new\"' >a.toml; " + byFile, 64, "is not " + dir + "/new");
+        assertFails("echo 'data = \"new\"' >a.toml; " + byFile, 64, "not use " + dir + "/new");
     }
 
     @Test

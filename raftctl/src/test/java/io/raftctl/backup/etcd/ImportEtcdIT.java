@@ -289,7 +289,7 @@ class ImportEtcdIT {
             assertThat(all(raftd).getHeader().getRevision()).isEqualTo(5_000_005);
 
             byte[] tooLong = new SampleDatabase(1).put("k".repeat(4097), "", 0).backup();
-            assertFailed(importFile(tooLong, "--yes"), 2, "has 4097 bytes");
+            assertFailed(importFile(tooLong, "--yes"), 2, "is too long: 4097 bytes");
 
             byte[] other = new SampleDatabase(1).put("a", "1", 0).backup();
             assertThat(importFile(other, "--dry-run").err())
