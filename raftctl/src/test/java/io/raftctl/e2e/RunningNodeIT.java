@@ -103,7 +103,7 @@ class RunningNodeIT extends ScriptedNode {
         for (String command : List.of(start, "raftd check")) {
             assertFails(command + " --config etc/a.toml", 2, "write data = \"" + dir + "/n1\"");
         }
-        assertFails("cd tmp; " + start + " --config ../etc/link", 2, dir + "/n1 has");
+        assertFails("cd tmp; " + start + " --config ../etc/link", 2, dir + "/n1 does");
     }
 
     @Test

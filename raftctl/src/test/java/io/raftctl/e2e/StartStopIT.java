@@ -157,7 +157,7 @@ class StartStopIT extends ScriptedNode {
                                 + " && raftctl kv get precious --snapshot rescue.snap")
                         .out())
                 .startsWith("1");
-        assertThat(run("raftctl doctor").out()).doesNotContain(" back");
+        assertThat(run("raftctl doctor").out()).doesNotContain("data directory of n1 back");
         assertThat(succeed(STOP + " --force").out()).startsWith("stopped process");
         assertThat(nodes()).isEmpty();
     }

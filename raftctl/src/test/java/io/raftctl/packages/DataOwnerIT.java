@@ -29,7 +29,7 @@ class DataOwnerIT {
         String chown = "chown -R 54322 " + directory.resolve("data");
 
         assertThat(bash.run(start))
-                .contains("it belongs to uid 54321, raftd runs as uid 54322", "next: " + chown)
+                .contains("it belongs to uid 54321, but raftd runs as uid 54322", "next: " + chown)
                 .endsWith("exit 2")
                 .hasLineCount(3);
 

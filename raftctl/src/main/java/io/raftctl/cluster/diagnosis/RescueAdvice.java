@@ -75,8 +75,8 @@ record RescueAdvice(ClusterView view) {
         }
         return Optional.of(Step.of(
                         status.getDirectoryMoved()
-                                ? "restore or remount the data directory of " + node.name()
-                                        + " at its old path"
+                                ? "move the data directory of " + node.name()
+                                        + " back to its old path, or mount it there again"
                                 : "give " + node.name() + " access to its data directory"
                                         + " and all its parents (chmod, chown)")
                 .thenRun("wait", "healthy"));
