@@ -55,7 +55,7 @@ class StartErrorsTranscriptTest {
         assertThat(ExitException.of(defect.failure(), Path.of("/d")).text()).isEqualTo("""
                 raftd: data directory /d: log: offset 0: the log has no segment
                   next: raftctl log rebuild --data-dir /d
-                        never restore an older copy of the file: it would lack acknowledged writes
+                        never restore an older file or directory: it would lack acknowledged writes
                         if the other voters have no quorum, keep this data and run: \
                 raftctl recover survey --data-dir /d""");
     }

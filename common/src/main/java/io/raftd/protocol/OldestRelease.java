@@ -43,6 +43,6 @@ public final class OldestRelease {
         return Advice.of(
                 node + " runs " + release + ", but this release requires " + VERSION + " or newer",
                 "upgrade all nodes to " + VERSION
-                        + " first, or stop all nodes and restart them with this release");
+                        + " first, or stop all nodes and start this release on their data directories");
     }
 }

@@ -20,8 +20,8 @@ record NodeAtAddress(String name, @Nullable String addressText) {
                     .withNext("run this command once for each node");
         }
         if (address != null) {
-            throw Failure.usage("two different addresses were specified: '" + node + "' and '"
-                            + address + "'")
+            throw Failure.usage(
+                            "two addresses were specified: '" + node + "' and '" + address + "'")
                     .withNext("pass only one");
         }
         return new NodeAtAddress(

@@ -66,7 +66,7 @@ class MemberAddCommandTest {
     @Test
     void takesTheFormOfBootstrap() {
         String node = "n4=" + n4.address();
-        refused(cluster.cli().run("member", "add", node, "h:1"), 2, "two different addresses");
+        refused(cluster.cli().run("member", "add", node, "h:1"), 2, "two addresses");
         refused(cluster.cli().run("member", "add", node, "n5=h:1"), 2, "several nodes");
         refused(cluster.cli().run("member", "add", node + ",n5=h:1"), 2, "several nodes");
         refused(cluster.cli().run("member", "add", "n4=h"), 2, "has no port");

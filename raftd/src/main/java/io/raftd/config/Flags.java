@@ -71,7 +71,7 @@ public final class Flags {
         RUN("Run one node of a Raft cluster."),
         START("Start the node in the background, unless it is already running."),
         STOP("Stop the node that uses a data directory, and wait until it has exited."),
-        RESTART("Check the options, stop the node if it is running, and start it again."),
+        RESTART("Check the options, stop the node if it is running, and start it with them."),
         STATUS("Report whether the node is running. Exit with code 0 if it is, or 3 if not."),
         RELOAD("Make a running node reread its configuration and TLS files."),
         CHECK("Check the configuration, directory, port, clock and disk.");

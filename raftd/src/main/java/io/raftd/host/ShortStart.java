@@ -113,7 +113,7 @@ public final class ShortStart {
         boolean tls = Protection.of(settings).hasTls();
         // The stored flag allowed running without TLS. With TLS, it would admit anonymous clients.
         if (tls && !last.tls() && !invocation.flags().containsKey(Setting.INSECURE)) {
-            options.remove(Setting.INSECURE.flag());
+            options.remove(Setting.INSECURE.flag(), "true");
         }
         if (last.tls() && !tls) {
             throw ExitException.usage(

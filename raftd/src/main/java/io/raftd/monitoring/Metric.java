@@ -24,7 +24,7 @@ enum Metric {
     RAFTD_COMMIT_SECONDS("The time from the proposal of a batch of writes to its commit."),
     RAFTD_REQUESTS_TOTAL("The number of client requests answered."),
     RAFTD_REQUEST_SECONDS("The time from the arrival of a request to its answer."),
-    RAFTD_DISK_FREE_BYTES("The free space on the node's fullest disk."),
+    RAFTD_DISK_FREE_BYTES("The free space on the node's disk that is closest to running low."),
     RAFTD_DISK_NEEDED_BYTES("The free space below which the disk counts as nearly full."),
     RAFTD_DISK_ROOM_BYTES("The disk space for this node: free space plus its own files."),
     RAFTD_LOG_BYTES("The size of the log on disk."),

@@ -149,8 +149,8 @@ final class DirectoryRecovery {
                                     LogReplacement.REBUILD_IF_GROWN,
                                     Step.of("or restore the newest copy of the log")
                                             .otherwise(),
-                                    Step.note("only if the cluster has no other voters and you"
-                                            + " accept the loss,"
+                                    Step.note("only if the cluster has no more voters than this"
+                                            + " log shows and you accept the loss,"
                                             + " delete the file named " + CommitHint.FILE
                                             + " and start the node again"))),
                     null);

@@ -59,7 +59,8 @@ public final class LogReplacement {
                                 REBUILD_IF_GROWN,
                                 Step.manual(
                                                 ManualAction.RECOVER,
-                                                "only if the cluster has no other voters:")
+                                                "only if the cluster has no more voters than"
+                                                        + " this log shows:")
                                         .command(RECOVER.get(0).arguments())
                                         .otherwise(),
                                 RECOVER.get(1)));

@@ -344,7 +344,7 @@ public record CaDirectory(Path path, int days) {
                             path + " is not the directory of a CA: it has no " + file)
                     .withNext(
                             file.equals(KEY) && Files.exists(path.resolve(NODES))
-                                    ? "restore ca.key, which is required to issue certificates"
+                                    ? "move ca.key back here; it is required to issue certificates"
                                     : "specify the directory that raftctl tls init created");
         }
         return path.resolve(file);

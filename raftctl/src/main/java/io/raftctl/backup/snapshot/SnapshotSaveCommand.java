@@ -71,7 +71,7 @@ final class SnapshotSaveCommand extends Verb {
     private final Moment moment = new Moment(syntax);
     private final Flag overwrite = syntax.flag("--overwrite", """
             replace FILE if it exists; if FILE is a backup of another cluster, it is kept as
-            FILE.ID, where ID is that cluster's id
+            FILE.ID, where ID is the first 8 characters of that cluster's id
             """);
     private final Flag dryRun = SharedOptions.dryRun(syntax, """
             with DIR/: show which old backups would be deleted, and save nothing
@@ -98,7 +98,8 @@ final class SnapshotSaveCommand extends Verb {
                 that each node can provide.
                 Exit code 6: there is not enough memory for the replay, or a clock was changed and
                 the time matches several places in the log.
-                Exit code 7: no node's log goes back far enough for --before or --at.
+                Exit code 7: no node's log goes back far enough for --before or --at, or the index
+                is not committed yet.
                 Exit code 11: the file was saved, but another step failed. For example, with
                 --stale, the node's unapplied writes could not be replayed into the backup.
                 $ raftctl snapshot save backup.snap

@@ -287,7 +287,8 @@ record ClusterCheck(ClusterView view, Audience audience) {
                     .anyMatch(node -> node.contact().obstacle() == Obstacle.SILENCE);
             return silent
                     ? List.of(Step.note(
-                            "The host or the network is down, or a firewall drops packets."))
+                            "If a node does not answer, its host or the network is down, or a"
+                                    + " firewall drops packets."))
                     : List.of();
         }
         return view.availability() == Availability.NO_QUORUM

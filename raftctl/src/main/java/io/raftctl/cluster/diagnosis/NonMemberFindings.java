@@ -58,7 +58,7 @@ public final class NonMemberFindings {
                             && HostPort.same(successor.address(), address)
                     ? Step.manual(
                             ManualAction.START_EMPTY,
-                            name + " uses an old disk: mount the new one, or restart " + name
+                            name + " uses an old disk: mount its current disk, or restart " + name
                                     + " on an empty directory",
                             name)
                     : Step.manual(
@@ -151,8 +151,8 @@ public final class NonMemberFindings {
                         Step.run("-e", address, "status"));
         NodeView leader = view.leaderNode();
         String seed = leader == null ? "HOST:PORT" : leader.address();
-        return finding.advising(List.of(
-                        Step.of("if it should be a member, restart it with --join " + seed)))
+        return finding.advising(List.of(Step.of(
+                        "only if it belongs to this cluster, restart it with --join " + seed)))
                 .groupedBy(seed);
     }
 

@@ -235,7 +235,7 @@ public final class EventText {
         String what = switch (String.valueOf(e.action())) {
             case "change_members" -> "the membership change at index " + e.index();
             case "transfer" -> "a transfer of leadership" + optional(" to ", e, "member");
-            case "install" -> "a snapshot install" + optional(" on ", e, "member");
+            case "install" -> "a forced snapshot install" + optional(" on ", e, "member");
             default -> field(e, "action");
         };
         return Objects.requireNonNullElse(e.who(), "somebody") + " asked for " + what;

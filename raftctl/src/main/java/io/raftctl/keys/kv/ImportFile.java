@@ -249,8 +249,8 @@ final class ImportFile implements Closeable {
                     .withNext(
                             Step.of("to keep the TTLs, import the output of")
                                     .command("kv", "export"),
-                            Step.note("to make the key permanent, remove all fields except key"
-                                    + " and value"));
+                            Step.note("to make the key permanent, remove the fields '" + LEASE
+                                    + "' and '" + EXPIRING + "'"));
         }
         return put;
     }

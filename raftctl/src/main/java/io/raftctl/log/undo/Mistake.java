@@ -142,7 +142,7 @@ final class Mistake {
             return "was only a retry of entry " + original + "; undo the original entry instead";
         }
         return hasExpiry
-                ? "recorded only lease expirations, which cannot be undone"
+                ? "recorded lease expirations, which cannot be undone"
                 : "did not change any matching key";
     }
 

@@ -71,7 +71,7 @@ public final class UndoCommand extends Verb {
                 If the command stops partway, run it again.
                 If the change has been compacted, or a key's lease no longer exists, raftctl replays
                 the log. To do so, it needs enough memory to hold all of a node's data.
-                Exit code 6: all the keys were changed again later, or you passed --yes with a
+                Exit code 6: later writes leave nothing to undo, or you passed --yes with a
                 number that could be either an index or a revision (use --index or --revision).
                 Exit code 7: the entries are too old, and no node has them any more.
                 Exit code 11: only some of the keys were written back.

@@ -134,7 +134,8 @@ public final class PastState {
         SnapshotInfo earliest = retained.getBases(0);
         long index = Math.max(1, earliest.getIndex());
         return new Failure(
-                        ErrorCode.NOT_FOUND, "the state at " + moment + " is no longer available")
+                        ErrorCode.NOT_FOUND,
+                        "the state at " + moment + " is no longer available on " + node)
                 .withDetails(List.of(node + " can recover data back to index " + index + " ("
                         + Text.clock(earliest.getWallTimeMs(), System.currentTimeMillis()) + ")"))
                 .withNext(

@@ -269,7 +269,7 @@ class TlsCommandTest {
         assertUnchanged("init pki n1=10.0.0.1:7001", 0, "");
         Files.delete(pki().resolve("ca.key"));
         assertUnchanged("init pki " + NODES, 0, "has no ca.key");
-        assertUnchanged("init pki n4=10.0.0.4:7001", 7, "restore ca.key");
+        assertUnchanged("init pki n4=10.0.0.4:7001", 7, "move ca.key back");
     }
 
     private void assertUnchanged(String line, int exit, String message) throws IOException {

@@ -226,7 +226,8 @@ public final class EventJournal implements Consumer<Event> {
             String complaint = journal.complaint();
             if (failing || !complaint.isEmpty()) {
                 log.warn(
-                        "the event journal is writable again{}",
+                        "the event journal {}{}",
+                        failing ? "is writable again" : "was damaged",
                         complaint.isEmpty() ? "" : "; " + complaint);
             }
             failing = false;

@@ -124,7 +124,8 @@ public record AccountRequests(StoreCalls calls, Passwords passwords, LocalStore 
     }
 
     private static ClientResponse tooManyPasswords() {
-        return ClientResponse.failed(ErrorCode.BUSY, "too many password changes are pending");
+        return ClientResponse.failed(
+                ErrorCode.BUSY, "too many passwords are waiting to be checked or hashed");
     }
 
     private void hashAndPropose(Arrival arrival, Request request, AccountChange change) {

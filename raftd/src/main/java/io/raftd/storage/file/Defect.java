@@ -36,8 +36,8 @@ public record Defect(
             Step.run("member", "add", "ID", "HOST:PORT"));
 
     private static final Step GOOD_COPY = Step.note("or restore the file from a good copy");
-    private static final Step NO_COPY =
-            Step.note("never restore an older copy of the file: it would lack acknowledged writes");
+    private static final Step NO_COPY = Step.note(
+            "never restore an older file or directory: it would lack acknowledged writes");
 
     /**
      * The advice for a node that must be replaced. The operator should move the directory rather
