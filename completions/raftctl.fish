@@ -1095,7 +1095,7 @@ function __raftctl_options
             printf '%s\t%s\n' --data-dir 'make the backup from a stopped node\'s data directory, by replaying its whole log'
             printf '%s\t%s\n' --before 'save the keys as they were just before this log index'
             printf '%s\t%s\n' --at 'save the keys as they were at this time, such as 10:41 (UTC), 19:41+09:00, -15m or 2026-01-31T12:00:00Z'
-            printf '%s\t%s\n' --overwrite 'replace FILE if it exists; if FILE is a backup of another cluster, it is kept as FILE.ID, where ID is that cluster\'s id'
+            printf '%s\t%s\n' --overwrite 'replace FILE if it exists; if FILE is a backup of another cluster, it is kept as FILE.ID, where ID is the first 8 characters of that cluster\'s id'
             printf '%s\t%s\n' --dry-run 'with DIR/: show which old backups would be deleted, and save nothing'
             printf '%s\t%s\n' --stall-timeout 'fail after this long without progress (default 30s); the total time is unlimited unless you pass --timeout'
         case 'snapshot diff'

@@ -112,7 +112,7 @@ function __raftd_verbs
         case ''
             printf '%s\t%s\n' start 'Start the node in the background, unless it is already running'
             printf '%s\t%s\n' stop 'Stop the node that uses a data directory, and wait until it has exited'
-            printf '%s\t%s\n' restart 'Check the options, stop the node if it is running, and start it again'
+            printf '%s\t%s\n' restart 'Check the options, stop the node if it is running, and start it with them'
             printf '%s\t%s\n' status 'Report whether the node is running'
             printf '%s\t%s\n' reload 'Make a running node reread its configuration and TLS files'
             printf '%s\t%s\n' check 'Check the configuration, directory, port, clock and disk'

@@ -43,6 +43,7 @@ public final class OldestRelease {
         return Advice.of(
                 node + " runs " + release + ", but this release requires " + VERSION + " or newer",
                 "upgrade all nodes to " + VERSION
-                        + " first, or stop all nodes and start this release on their data directories");
+                        + " first, or stop all nodes and start this release on their data"
+                        + " directories");
     }
 }

@@ -166,8 +166,8 @@ class PeerLinksTest {
         n2.connect(n1.member());
         String why =
                 "n2 runs raftd 1.4, but this release requires 2.0.0 or newer; next: upgrade all"
-                        + " nodes to 2.0.0 first, or stop all nodes and restart them with"
-                        + " this release";
+                        + " nodes to 2.0.0 first, or stop all nodes and start this release on"
+                        + " their data directories";
         await().atMost(SOON).untilAsserted(() -> assertThat(n1.problems()).containsExactly(why));
         await().atMost(SOON)
                 .untilAsserted(() ->
