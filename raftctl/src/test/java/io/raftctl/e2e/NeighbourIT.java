@@ -39,7 +39,7 @@ class NeighbourIT {
     private void awaitDoctor(String text) {
         await().atMost(ProcessCluster.BOUND)
                 .untilAsserted(() -> assertThat(cluster.inside("doctor").out())
-                        .contains(text, "if it should be a member")
+                        .contains(text, "only if it belongs to this cluster")
                         .doesNotContain("LOST_DISK"));
     }
 
