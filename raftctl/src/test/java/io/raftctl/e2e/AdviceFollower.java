@@ -3,6 +3,7 @@ package io.raftctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
+import com.google.gson.annotations.SerializedName;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.testing.Ended;
 import io.raftd.text.ManualAction;
@@ -33,7 +34,7 @@ record AdviceFollower(ProcessCluster cluster, ManualActions manualActions) {
 
     private record Action(
             String kind,
-            @Nullable String manualAction,
+            @SerializedName("deed") @Nullable String manualAction,
             List<String> nodes,
             List<String> arguments) {
         boolean isDue() {
