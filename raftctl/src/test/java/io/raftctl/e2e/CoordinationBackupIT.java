@@ -169,6 +169,6 @@ class CoordinationBackupIT {
      */
     private void assertFirstEvent(String event) {
         Ended ended = daemons.inside("kv", "watch", "--resume", file("place"), "--", "false");
-        assertThat(ended.err()).contains("exited with code 1 for the " + event);
+        assertThat(ended.err()).contains("exited with code 1 while handling the " + event);
     }
 }

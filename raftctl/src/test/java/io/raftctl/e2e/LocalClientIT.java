@@ -75,7 +75,7 @@ class LocalClientIT {
         assertCheck(BACKUP, 2, "next: add --local-tls DIR");
         assertCheck(LOCAL, 0, "will use the certificate in " + dir + "/local");
         assertCheck(LOCAL + BACKUP, 2, "not allowed to read all keys");
-        assertCheck(LOCAL + READER + BACKUP, 0, "ok: certificate in");
+        assertCheck(LOCAL + READER + BACKUP, 0, "ok: raftctl on this machine will use");
         assertCheck(LOCAL + "deny = ['tls']", 2, "deny list");
         assertCheck("local-tls = 'DIR/none'", 2, "No such file");
         pki.issue("server", "servers", "/CN=server", "subjectAltName=DNS:db.example");
