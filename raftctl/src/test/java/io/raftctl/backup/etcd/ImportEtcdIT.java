@@ -506,7 +506,7 @@ class ImportEtcdIT {
             fill(etcd);
             List<KeyValuePair> expected = all(etcd).getKvsList();
             put(etcd, bytes("z".repeat(5000)), ByteString.EMPTY, 0);
-            assertFailed(run(from), 2, "has 5000 bytes");
+            assertFailed(run(from), 2, "is too long: 5000 bytes");
             assertThat(contents(raftd)).isEmpty();
             programs.run(ClientPrograms.ETCDCTL, from + " del --prefix z");
 
