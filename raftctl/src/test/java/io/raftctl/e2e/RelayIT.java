@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RelayIT {
     /** Every verb that talks to a cluster, and a part of what it prints. */
     private static final String VERBS = """
-            status                                   | n1 and n3 were asked through n2
+            status                                   | n1 and n3 were queried through n2
             health                                   | healthy: leader n1
             health --local                           | healthy
             wait healthy caught-up=n3                |
