@@ -73,9 +73,14 @@ final class RelayedCluster extends LiveCluster {
         StoppedReplicas.checkIntact(get(node).data());
     }
 
+    /** Returns a client that soon gives up on a silent node, and tries the next one. */
     ClusterClient client(Duration timeout) {
+        return client(timeout, Duration.ofSeconds(1));
+    }
+
+    private ClusterClient client(Duration timeout, Duration dialTimeout) {
         List<Endpoint> all = nodes().stream().map(network::address).toList();
-        return new ClusterClient(new ClientOptions(all, timeout, Duration.ofSeconds(1)));
+        return new ClusterClient(new ClientOptions(all, timeout, dialTimeout));
     }
 
     /** Asserts that a write succeeds within the bound. Returns how long the write took, in ms. */
@@ -111,7 +116,8 @@ final class RelayedCluster extends LiveCluster {
      * state digests and contents are equal.
      */
     long awaitEqual(Duration bound) {
-        try (ClusterClient client = client(Duration.ofSeconds(5))) {
+        // Every node must answer, and may first have to work off the connections of a flood.
+        try (ClusterClient client = client(bound, bound)) {
             await().atMost(bound)
                     .until(() -> statuses(client).stream()
                                     .map(Status::getAppliedIndex)
