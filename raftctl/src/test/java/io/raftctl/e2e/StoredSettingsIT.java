@@ -141,6 +141,14 @@ class StoredSettingsIT extends ScriptedNode {
     }
 
     @Test
+    void turningOnTlsKeepsAnOptionThatOverridesAnInsecureFile() throws IOException {
+        succeed("raftctl tls init pki n1=" + address + "; echo 'insecure = true' >n1.toml");
+        succeed(start + " --config n1.toml --insecure=false");
+        succeed("raftd restart --data n1 --tls pki/n1");
+        assertThat(commandLine()).contains("--tls ", "--insecure=false");
+    }
+
+    @Test
     void storesNoSecret() throws IOException {
         String secret = "RAFTD_JAVA_OPTS=\"$RAFTD_JAVA_OPTS -Dstore.password=hunter2\" ";
         succeed(secret + start + " && " + STOP);
