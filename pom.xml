@@ -59,6 +59,8 @@
     <test.hidden.variables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</test.hidden.variables>
     <module.forks>2</module.forks>
     <test.forks>${module.forks}</test.forks>
+    <!-- With more clusters at once on two cores, nodes pause for seconds and lose their leaders. -->
+    <process.forks>2</process.forks>
     <!-- In a short run, the optimizing compiler costs more than it saves. -->
     <test.jvm.compilers>-XX:TieredStopAtLevel=1</test.jvm.compilers>
     <process.jvm.compilers>${test.jvm.compilers}</process.jvm.compilers>
@@ -348,8 +350,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.7.0</version>
           <configuration>
-            <!-- These tests mostly wait for their child processes. -->
-            <forkCount>${test.forks}</forkCount>
+            <forkCount>${process.forks}</forkCount>
             <!-- The manual's examples take longest, and so must not come last. -->
             <runOrder>alphabetical</runOrder>
             <groups>${process.tags}</groups>
@@ -566,6 +567,7 @@
         <test.jvm.compilers/>
         <!-- A long proof needs the machine for itself. -->
         <test.forks>1</test.forks>
+        <process.forks>1</process.forks>
         <test.timeout>30m</test.timeout>
       </properties>
       <build>
@@ -608,6 +610,7 @@
         <test.jvm.compilers>${module.compilers}</test.jvm.compilers>
         <process.jvm.compilers>-XX:TieredStopAtLevel=1</process.jvm.compilers>
         <test.forks>${module.forks}</test.forks>
+        <process.forks>2</process.forks>
         <test.timeout>10m</test.timeout>
       </properties>
     </profile>

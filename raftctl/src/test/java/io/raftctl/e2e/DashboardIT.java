@@ -65,7 +65,8 @@ class DashboardIT {
 
     @Test
     void tracksClusterThroughFailoverOutageAndRestart() throws IOException {
-        try (OperatedCluster cluster = OperatedCluster.ofThree(dir.resolve("cluster"));
+        try (OperatedCluster cluster = OperatedCluster.ofThree(
+                        dir.resolve("cluster"), SecuredCluster.LONG_ELECTION_TIMEOUT);
                 Tmux tmux = tmux(cluster.endpoints())) {
             dashboard(tmux, "--refresh 200ms --record recording");
             String first = leader(tmux.await(screen -> !leader(screen).isEmpty()));

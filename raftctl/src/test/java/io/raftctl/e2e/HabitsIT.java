@@ -18,7 +18,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tries the daily commands that people guess, and the dashboard's four uses, on real nodes. */
 class HabitsIT {
     @RegisterExtension
-    private final OperatedCluster daemons = new OperatedCluster();
+    private final OperatedCluster daemons =
+            new OperatedCluster(SecuredCluster.LONG_ELECTION_TIMEOUT);
 
     @BeforeEach
     void form() {

@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** A {@link LiveCluster} that a launcher starts, and against which a test runs raftctl. */
 public final class OperatedCluster extends LiveCluster implements ProcessCluster {
@@ -28,8 +29,11 @@ public final class OperatedCluster extends LiveCluster implements ProcessCluster
     }
 
     /** Starts three nodes that accept injected faults, and waits until they are healthy. */
-    static OperatedCluster ofThree(Path directory) {
-        var cluster = new OperatedCluster("--segment-size=4MiB", "--enable-fault-injection");
+    static OperatedCluster ofThree(Path directory, String... options) {
+        var cluster = new OperatedCluster(Stream.concat(
+                        Stream.of("--segment-size=4MiB", "--enable-fault-injection"),
+                        Stream.of(options))
+                .toArray(String[]::new));
         try {
             cluster.keepFilesIn(directory);
             cluster.bootstrap(3);

@@ -81,9 +81,15 @@ public interface ProcessCluster {
         return document(succeeded(inside(all), all));
     }
 
-    /** Returns the JSON output of {@code raftctl status}, ignoring the exit code. */
+    /** Returns the JSON output of {@code raftctl status}, as soon as any node answers. */
     default JsonObject status() {
-        return document(inside("status", "-o", "json"));
+        return document(await().pollDelay(Duration.ZERO)
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions()
+                .atMost(BOUND)
+                .until(
+                        () -> inside("status", "-o", "json"),
+                        ended -> !ended.err().contains("\"error\":\"UNREACHABLE\"")));
     }
 
     /** Returns one node's entry in the output of {@code raftctl status}. */

@@ -35,9 +35,9 @@ public record SecuredCluster(OperatedCluster daemons, Path directory, String cli
     static final List<String> IDS = List.of("n1", "n2", "n3");
 
     /**
-     * A daemon option for tests that send megabytes over TLS. Test daemons encrypt slowly, because
-     * they run without the optimizing compiler. On a busy machine, one large value would keep the
-     * leader from sending heartbeats for longer than the default election timeout.
+     * A daemon option for tests that depend on which node leads, or send megabytes over TLS. Test
+     * daemons run without the optimizing compiler. On a busy machine, one large value or cold code
+     * can keep the leader from sending heartbeats for longer than the default election timeout.
      */
     static final String LONG_ELECTION_TIMEOUT = "--election-timeout=5s";
 
