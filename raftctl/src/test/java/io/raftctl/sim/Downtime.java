@@ -127,7 +127,7 @@ final class Downtime {
         return from <= slowUntil + NOTICE_MS && to >= slowFrom;
     }
 
-    /** Returns the longest part of this time in which no entry was committed. */
+    /** Returns the longest part of this time in which no new entry was committed. */
     long longestWithoutCommit(long from, long to) {
         long longest = 0;
         long last = from;
@@ -159,9 +159,6 @@ final class Downtime {
         boolean advanced = world.invariants().committedIndex() > committed;
         boolean left = leader == null && open != null && electedTerm > term && advanced;
         committed = world.invariants().committedIndex();
-        if (advanced) {
-            commitTimes.add(now);
-        }
         if (left) {
             commits(electedTerm, List.of());
         } else if (leader != null && canCommit(leader) && (advanced || !stillWaits(leader))) {
@@ -185,6 +182,10 @@ final class Downtime {
             }
             open.to = now;
             extend(open, restarted);
+        }
+        // An entry from before a disk filled up may still commit, while all new ones are refused.
+        if (advanced && open == null) {
+            commitTimes.add(now);
         }
     }
 
