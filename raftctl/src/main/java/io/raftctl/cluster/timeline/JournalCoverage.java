@@ -71,12 +71,17 @@ final class JournalCoverage {
             firstStarts.merge(e.node(), e.seq(), Math::min);
         } else if (e.is(EventType.CONFIG_CHANGED)) {
             ownConfigurations.computeIfAbsent(e.node(), node -> new TreeMap<>()).put(e.seq(), e);
-            // For each term, keep the configuration with the highest log index. That need not be
-            // the one that was recorded last, because a node that is catching up also records old
-            // configurations.
-            configurations.merge(
-                    e.term(), e, (one, other) -> index(one) > index(other) ? one : other);
+            configurations.merge(e.term(), e, JournalCoverage::newer);
         }
+    }
+
+    /**
+     * Returns the configuration with the higher log index. That need not be the one that was
+     * recorded last: a node that is catching up also records old configurations, and a journal may
+     * end before the newest one.
+     */
+    static NodeEvent newer(NodeEvent one, NodeEvent other) {
+        return index(one) > index(other) ? one : other;
     }
 
     private static long index(NodeEvent configuration) {

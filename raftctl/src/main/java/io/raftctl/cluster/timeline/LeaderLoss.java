@@ -68,7 +68,9 @@ final class LeaderLoss {
     private @Nullable NodeEvent end;
     private @Nullable Long goneMs;
     private long aliveMs;
-    private @Nullable Long removedMs;
+
+    /** The newest configuration that another node recorded in the leader's term. */
+    private @Nullable NodeEvent configuration;
 
     LeaderLoss(
             WonElection former,
@@ -136,9 +138,7 @@ final class LeaderLoss {
 
     private void readVoter(NodeEvent e) {
         if (e.is(EventType.CONFIG_CHANGED) && e.term() == former.term()) {
-            removedMs = !e.isJoint() && !e.voters().contains(former.leader())
-                    ? (Long) e.timeMs()
-                    : null;
+            configuration = configuration == null ? e : JournalCoverage.newer(configuration, e);
         }
         if (!former.leader().equals(e.leader()) || !voters.contains(e.node())) {
             return;
@@ -292,7 +292,7 @@ final class LeaderLoss {
             // leader was removed from the cluster: it stepped down as soon as its removal was
             // committed, and raftctl does not have the journal of a former member. So return the
             // time of the removal, which is null if there was none.
-            return removedMs;
+            return removedMs();
         }
         Long ms = end == null || end.is(EventType.STARTED)
                 ? goneMs
@@ -336,7 +336,15 @@ final class LeaderLoss {
 
     /** Returns whether the voters have taken the leader out of their configuration. */
     boolean isRemoved() {
-        return removedMs != null;
+        return removedMs() != null;
+    }
+
+    private @Nullable Long removedMs() {
+        return configuration == null
+                        || configuration.isJoint()
+                        || configuration.voters().contains(former.leader())
+                ? null
+                : (Long) configuration.timeMs();
     }
 
     boolean isDated() {

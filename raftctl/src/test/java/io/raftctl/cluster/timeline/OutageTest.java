@@ -505,6 +505,24 @@ class OutageTest {
     }
 
     @Test
+    void journalThatEndsBeforeTheLeadersRemovalDoesNotMakeItACrash() {
+        List<String> voters = List.of("n2", "n3", "n4");
+        journals.event("n4", "config_changed", 1, "index", 7, "voters", voters, "joint", true)
+                .event("n2", "config_changed", 1, "index", 8, "voters", voters)
+                .event("n2", "vote_requested", 2, "leader", "n1", "silentMs", 0, "transfer", true)
+                .pause(20_000)
+                .event("n3", "started", 1)
+                .campaigns("n2", 3, false)
+                .vote("n3", "n2", 3, null)
+                .wins("n2", 3, 3, "n2", "n3");
+
+        assertThat(stories(journals.of("n2", "n3", "n4")))
+                .singleElement()
+                .asString()
+                .startsWith("20 s | n1 was removed from the voters |");
+    }
+
+    @Test
     void oldMessageDoesNotHideThePauseOfALeaderWhoseClockIsAligned() {
         reports(true, null, "silent").silence("n3", 1, "n1", 4000);
         stepsDown().event("n1", "paused", 1, "pausedMs", 12_000);
