@@ -138,6 +138,10 @@ final class Downtime {
         return Math.max(longest, to - last);
     }
 
+    private static boolean isFull(SimNode node) {
+        return node.files().space().isFull();
+    }
+
     private static boolean hasBadDisk(SimNode node) {
         return node.isDiskHung() || node.diskLatency() > SimNode.DISK_LATENCY;
     }
@@ -184,7 +188,7 @@ final class Downtime {
             extend(open, restarted);
         }
         // An entry from before a disk filled up may still commit, while all new ones are refused.
-        if (advanced && open == null) {
+        if (advanced && (open == null || world.nodes().stream().noneMatch(Downtime::isFull))) {
             commitTimes.add(now);
         }
     }
@@ -287,7 +291,7 @@ final class Downtime {
     /** A node refuses entries for a while before it raises its alarm. */
     private static boolean lacksSpace(SimNode node, SimNode leader) {
         long commit = status(leader).log().commitIndex();
-        return node.files().space().isFull()
+        return isFull(node)
                 && status(node).log().lastIndex() <= commit
                 && commit < status(leader).log().lastIndex();
     }
